@@ -10,6 +10,7 @@ import {
   listBrokenRoutes,
   listHandlingClients,
   listWorkingQueues,
+  NO_ROUTE_FINDINGS,
   openWrittenWindow,
   type RouteFindings,
   selectProven,
@@ -19,6 +20,7 @@ import { RouteWatch } from '../analysis/facts/routes/route-watch.ts';
 import { fail } from '../kernel/invariant.ts';
 import { computeLongestWorkUs } from '../scenario/workload-roles.ts';
 import { SECOND_US } from '../time.ts';
+import { advanceInSlices, beginContinuation, sendMore } from './run/continuation.ts';
 import { createCluster } from './run/create-cluster.ts';
 import { OpenExperiment } from './run/experiment.ts';
 import type { FastForwardPlan } from './run/fast-forward/fast-forward.ts';
@@ -29,8 +31,6 @@ const PATIENCE_US = 600 * SECOND_US;
 const PAUSE_US = { first: SECOND_US, longest: 60 * SECOND_US };
 /** So does the number of messages, for this many rounds. A service may use one of its routing keys only rarely. */
 const GROWING_ROUNDS = 3;
-/** The events that the continuation of a small run may take. That of a large run may take as many as the run. */
-const EVENTS_MIN = 300_000;
 
 /**
  * `watch` has followed the run. Without `again`, the run had inputs from outside and cannot be continued. Pauses between
@@ -52,12 +52,12 @@ export function* tryRoutes(
   if (again === null || facts.brokenOff !== null) return written;
   if (unshown.length === 0 && hasUsedAllLegs(watch, demands, window)) return written;
   const continued = yield* continueRun(facts, demands, again.fastForward);
+  if (continued.brokenOff) return { ...written, brokenOff: continued.brokenOff };
   return { ...continued, workingQueues: new Set([...written.workingQueues, ...continued.workingQueues]) };
 }
 
-/** If the continuation reaches a limit, the routes that it has not shown to work until then count as broken. */
 function* continueRun(
-  { scenario, seed, events, durationUs }: RunFacts,
+  { scenario, seed, durationUs }: RunFacts,
   demands: RouteDemands,
   fastForward: FastForwardPlan | undefined,
 ): Generator<void, RouteFindings> {
@@ -72,7 +72,7 @@ function* continueRun(
   const watch = listeners[0] ?? fail('the experiment did not call prepare');
   while (experiment.formOn()) yield;
   while (experiment.settleOn()) yield;
-  yield* experiment.continue(Math.max(EVENTS_MIN, events));
+  yield* beginContinuation(experiment, scenario);
 
   const fromUs = experiment.nowUs;
   const workUs = scenario.workloads.reduce((sum, each) => sum + computeLongestWorkUs(each), 0);
@@ -83,15 +83,20 @@ function* continueRun(
     const window = { fromUs, unroutableFromUs: experiment.nowUs, anySequelFromUs: fromUs };
     // In the later rounds, publishers whose routes work stay silent, so that they do not use up the events.
     const awaited = new Set(broken.map(({ sender }) => sender.workload.name));
-    experiment.sendMore((workload) =>
+    sendMore(experiment, (workload) =>
       round <= GROWING_ROUNDS || awaited.has(workload) ? rotations.get(workload)! * burst : 0,
     );
-    const isComplete = experiment.advance(experiment.nowUs + pauseUs);
-    if (isComplete || round === 0) broken = listBrokenRoutes(watch, demands, window);
+    const isComplete = yield* advanceInSlices(experiment, pauseUs);
+    if (!isComplete) {
+      const value = `${scenario.limits.events}`;
+      const brokenOff = { limit: 'events', value, timeUs: experiment.nowUs, longestQueues: [] } as const;
+      return { ...NO_ROUTE_FINDINGS, brokenOff };
+    }
+    broken = listBrokenRoutes(watch, demands, window);
     const isShown =
       broken.length === 0 && (round >= GROWING_ROUNDS || hasUsedAllLegs(watch, demands, window));
     const awaitsHandlers = broken.every(({ stop }) => stop === 'readers');
-    if (isShown || !isComplete || experiment.nowUs >= fromUs + PATIENCE_US + (awaitsHandlers ? workUs : 0))
+    if (isShown || experiment.nowUs >= fromUs + PATIENCE_US + (awaitsHandlers ? workUs : 0))
       return {
         broken,
         // A queue that only comes back later was still unavailable at the end.
@@ -100,6 +105,5 @@ function* continueRun(
       };
     pauseUs = Math.min(PAUSE_US.longest, pauseUs * 2);
     if (round < GROWING_ROUNDS) burst *= 2;
-    yield;
   }
 }

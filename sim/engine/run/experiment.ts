@@ -36,7 +36,7 @@ import { AlarmLog } from './resources/alarm-log.ts';
 import { ResourceWatch } from './resources/resource-watch.ts';
 import { looksBeforeDrain, listObservationTimes, Schedule, AFTER_CLOSING_US } from './schedule.ts';
 import { NodeEndpoints } from './server-endpoints.ts';
-import { LOOK_INTERVAL_US, QuietWatch } from './settling/quiet-watch.ts';
+import { QuietWatch } from './settling/quiet-watch.ts';
 import { Settling } from './settling/settling.ts';
 import { SimulatedTarget } from './simulated-target.ts';
 import { TimingDraws } from './timings.ts';
@@ -45,7 +45,6 @@ import { makeClients, makeProxies } from './workloads.ts';
 import type { CreateCluster, World } from './world.ts';
 import { nodesRejoined, nodesSeparated, teardownBegan } from '../../world/records/announcements.ts';
 import { listZones } from '../../scenario/zones.ts';
-import { SETTLE_CAP_US } from '../../scenario/queries/planned-size.ts';
 
 /** Time within which the cluster must form before the scenario begins. */
 const FORMING_LIMIT_US = 600_000_000;
@@ -110,6 +109,7 @@ export class OpenExperiment {
   world!: World;
   links!: LinkFaults;
   chaos!: Chaos;
+  clients!: readonly Client[];
   /** The simulation's time at time 0 of the scenario. */
   originUs!: number;
   /** States of clients that the scenario does not describe, such as real ones. */
@@ -132,7 +132,6 @@ export class OpenExperiment {
   private settling!: Settling;
   private limits: ScenarioLimits;
   private requeueLoops!: RequeueLoops;
-  private clients!: readonly Client[];
   private readonly observations: Observation[] = [];
   private changeWatch: ChangeWatch | null = null;
   private messages = 0;
@@ -388,29 +387,15 @@ export class OpenExperiment {
     return this.limitReached === null;
   }
 
-  /**
-   * Goes on after `settle` instead of finishing, for at most so many events. No further step happens. If a fixed
-   * `settle` has ended the run early, it first waits until the cluster is quiet.
-   */
-  *continue(events: number): Generator<void, void> {
+  /** Lets the experiment go on after `settle`, without further steps, for at most so many events. */
+  prolong(events: number): void {
     this.chaos.end();
     this.fastForward?.end();
     this.limits = { events: this.events + events, messages: Infinity, virtualTimeUs: Infinity };
-    if (this.scenario.settlesUntilQuiet === true) return;
-    this.sendMore(() => 1);
-    const capUs = this.nowUs + SETTLE_CAP_US;
-    while (this.nowUs < capUs && !this.quiet.isClusterQuiet(this.nowUs, this.schedule.settlingFromUs)) {
-      if (!this.advance(this.nowUs + LOOK_INTERVAL_US)) return;
-      yield;
-    }
   }
 
-  /** Lets each client of each publishing workload send so many messages within a second, and no others. */
-  sendMore(countMessages: (workload: string) => number): void {
-    for (const client of this.clients) {
-      const messages = countMessages(client.workload);
-      if (messages > 0) client.sendMore(messages);
-    }
+  get isClusterQuiet(): boolean {
+    return this.quiet.isClusterQuiet(this.nowUs, this.schedule.settlingFromUs);
   }
 
   /** Waiting for quiet must not run into a limit, which would leave the run without a verdict. */

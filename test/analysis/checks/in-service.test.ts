@@ -112,6 +112,17 @@ chaos:
   expect(result.scorecard).toMatchObject({ ends: [], outage: { end: 'recovered' } });
 });
 
+test('a reader that resubscribes at the end of a stream has skipped its last messages, and has recovered', () => {
+  const { result, unrecovered } = run({
+    queue: ', type: stream',
+    consume: ', reconnect: 20s',
+    chaos: '{ at: 2500ms, reset_client: worker }',
+  });
+  expect(unrecovered).toEqual([]);
+  expect(result.scorecard).toMatchObject({ dropped: 2, stuck: 0 });
+  expect(result.scorecard.outage.seconds).toBeCloseTo(20, -1);
+});
+
 test('many healthy publishers do not hide a route that stays broken', () => {
   const { verdict, unrecovered } = run({
     publish: ', reconnect: never',
@@ -119,4 +130,24 @@ test('many healthy publishers do not hide a route that stays broken', () => {
     chaos: '{ at: 10s, reset_client: shop }',
   });
   expect({ verdict, unrecovered }).toEqual({ verdict: 'failed', unrecovered: ['shop'] });
+});
+
+describe('the trial of routes in a setup with many events', () => {
+  const runBusy = (limits: string) =>
+    run({
+      publish: ', reconnect: 4min',
+      more: `  - { name: poller, consume: { queue: jobs, poll: 1ms } }\n${limits}`,
+      chaos: '{ at: 6s, reset_client: shop }',
+    });
+
+  test('goes on until a late publisher is back', () => {
+    expect(runBusy('settle: 2s')).toMatchObject({ verdict: 'passed', unrecovered: [] });
+  });
+
+  test('is inconclusive if it reaches the limit on events before that', () => {
+    expect(runBusy('settle: 2s\nlimits: { events: 300000 }')).toMatchObject({
+      verdict: 'unknown',
+      unrecovered: [],
+    });
+  });
 });

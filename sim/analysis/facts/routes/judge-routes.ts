@@ -7,6 +7,7 @@
  */
 import { describeRole, isCaller, isOriginator, isPublisher } from '../../../scenario/workload-roles.ts';
 import { SECOND_US } from '../../../time.ts';
+import type { BrokenOff } from '../../result/broken-off.ts';
 import { findTrafficEndUs, type LostRoute, type QueueReader, type RouteDemands } from './route-demands.ts';
 import { NEVER_US, type RouteLeg, type RouteSender, type RouteWatch } from './route-watch.ts';
 
@@ -35,6 +36,8 @@ export interface RouteFindings {
   readonly workingQueues: ReadonlySet<string>;
   /** The consuming clients that went on to process a message when the run was continued. */
   readonly returningClients: ReadonlySet<string>;
+  /** Present if the continuation reached a limit before it had shown the routes, which leaves the run undecided. */
+  readonly brokenOff?: BrokenOff;
 }
 
 export const NO_ROUTE_FINDINGS: RouteFindings = {
