@@ -8,7 +8,6 @@ import { getOrInsert } from '../kernel/get-or-insert.ts';
 import { listHitNodes } from '../scenario/chaos/hit-nodes.ts';
 import type { ChaosRow, Expectations, Scenario, Workload } from '../scenario/model.ts';
 import { describeRole, isIdempotent, isPublisher, isSubscriber } from '../scenario/workload-roles.ts';
-import { listHitHosts } from '../analysis/setup-notes/fault-reach.ts';
 
 /** A moment at which steps take effect, with the stages to which they could move. */
 export interface StageTarget {
@@ -83,7 +82,7 @@ function rankStages(scenario: Scenario, targets: readonly StageTarget[]) {
 function touches({ action }: ChaosRow, span: StageSpan, workload: Workload, scenario: Scenario): boolean {
   if ('workloads' in action) return isHit(action, span, workload);
   const hosts = new Set([...scenario.nodes, ...scenario.proxies].map(({ name }) => name));
-  const hit = action.verb === 'partition' ? listHitHosts(action) : listHitNodes(action);
+  const hit = listHitNodes(action);
   if (hit.length === 0 || hit.some((name) => !hosts.has(name))) return true;
   // The records of a delivery name the proxy, and not the node behind it.
   const behindProxies = scenario.proxies.flatMap(({ name, servers }) =>

@@ -131,10 +131,3 @@ export function listClientHosts(
   const servers = proxies.filter(({ name }) => candidates.includes(name)).flatMap((proxy) => proxy.servers);
   return [...seen, ...candidates, ...servers];
 }
-
-/** The nodes on the largest side of a partition carry on, unless another side is as large. */
-export function listHitHosts(action: ChaosAction): readonly string[] {
-  if (action.verb !== 'partition') return listActionNodes(action);
-  const [largest = [], ...others] = action.groups.toSorted((a, b) => b.length - a.length);
-  return largest.length > (others[0]?.length ?? 0) ? others.flat() : action.groups.flat();
-}

@@ -3,6 +3,7 @@
  * to it end. Damage that has another cause does not change that.
  */
 import { getOrInsert, groupBy } from '../../kernel/get-or-insert.ts';
+import { listHitNodes } from '../../scenario/chaos/hit-nodes.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { ChaosRow, Scenario } from '../../scenario/model.ts';
 import type { PerformedChaos } from '../../scenario/run-ending.ts';
@@ -22,7 +23,6 @@ import {
   hitsOnlyUnused,
   listClientHosts,
   listHitClients,
-  listHitHosts,
   listQueueHosts,
   measureReach,
   meet,
@@ -108,7 +108,7 @@ function listPerformedFaults(
 /** The verbs that hit every node in turn, and meet traffic on some. Their author need not know which nodes are used. */
 function listSweeps(faults: readonly JudgedFault[], { nodes }: Scenario): ReadonlySet<string> {
   const sweeps = [...groupBy(faults, ({ row }) => row.action.verb)].filter(([, own]) => {
-    const hit = new Set(own.flatMap(({ row }) => listHitHosts(row.action)));
+    const hit = new Set(own.flatMap(({ row }) => listHitNodes(row.action)));
     return nodes.every(({ name, running }) => hit.has(name) || !running) && own.some(({ miss }) => !miss);
   });
   return new Set(sweeps.map(([verb]) => verb));
@@ -116,7 +116,7 @@ function listSweeps(faults: readonly JudgedFault[], { nodes }: Scenario): Readon
 
 function isSweptByMatrix({ action }: ChaosRow, { sweepsNodes, matrix }: Scenario): boolean {
   return (
-    sweepsNodes === true && listHitHosts(action).some((host) => Object.values(matrix).flat().includes(host))
+    sweepsNodes === true && listHitNodes(action).some((host) => Object.values(matrix).flat().includes(host))
   );
 }
 

@@ -13,7 +13,7 @@ import type { LedgerMetrics } from '../causes/ledger.ts';
 import type { CoverageGap, RunFlows, SetupCoverage } from '../result/flows.ts';
 import type { History } from '../facts/cluster/history.ts';
 import { listFaultEffects } from './fault-effects.ts';
-import { listHitHosts } from './fault-reach.ts';
+import { listHitNodes } from '../../scenario/chaos/hit-nodes.ts';
 import type { Note, NoteOf } from '../notes/note.ts';
 import { disturbs } from './of-file.ts';
 import { dropRepeats, followDeadLetters, groupByQueue, listPublishedMessages } from './dead-letters.ts';
@@ -137,7 +137,7 @@ function listSparedNodes({ nodes }: Scenario, { steps }: PerformedChaos): readon
   const actions = steps
     .filter(({ row, report }) => disturbs(row) && hasHit(report))
     .map(({ action }) => action);
-  const hit = actions.filter((action) => !('workloads' in action)).map(listHitHosts);
+  const hit = actions.filter((action) => !('workloads' in action)).map(listHitNodes);
   // A step of Kubernetes, or one with a role, does not show its nodes.
   const isKnown = (hosts: readonly string[]): boolean => hosts.some((host) => names.includes(host));
   return hit.every(isKnown) ? names.filter((name) => !hit.flat().includes(name)) : [];

@@ -1,7 +1,7 @@
 /** Lists the other nodes or zones that a fault can strike, and the other nodes that clients can be on. */
 import { getLibrary } from '../../clients/library.ts';
 import { quoteFew } from '../../output/words/phrases.ts';
-import { listHitNodes } from '../../scenario/chaos/hit-nodes.ts';
+import { listHitSides } from '../../scenario/chaos/hit-nodes.ts';
 import { findActionZone } from '../../scenario/chaos/action-nodes.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
 import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
@@ -31,7 +31,9 @@ export function listPlacements(scenario: Scenario, action: ChaosAction): readonl
     return zones.length === 0 ? null : zones.slice(0, PLACEMENTS_MAX);
   }
   const members = scenario.nodes.filter(({ clustered }) => clustered);
-  const named = listHitNodes(action);
+  // An upgrade has its own order of nodes, and a side with clients cannot be swapped for another.
+  if (action.verb === 'upgrade' || ('sides' in action && action.sides?.clients)) return null;
+  const [named = []] = listHitSides(action);
   const first = members.find(({ name }) => named.includes(name));
   const nodes = members.filter(({ cluster }) => cluster === first?.cluster).map(({ name }) => name);
   const tenants = new Map(nodes.map((node) => [node, listTenants(scenario, node)]));
