@@ -99,11 +99,12 @@ export function judgeCellRun(
   const ofFailover = failover
     ? checkFailover(grid, added, failover, run, { scorecard, outages })
     : checkNodeFailover(missing, scorecard, ofLimits);
+  const damage = listPlacedDamage(run.result, run.judgement.checked);
   const toFailure = (problem: CellProblem): CellFailure => ({
     ...problem,
     seed,
     scorecard,
-    damage: listPlacedDamage(run.result, run.judgement.checked),
+    damage,
     hazards: findHazards(problem, added, run),
   });
   const broken = [

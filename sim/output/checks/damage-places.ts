@@ -24,15 +24,19 @@ export function listPlacedDamage(
   { work, messages }: RunResult,
   checked: readonly CheckedExpectation[],
 ): readonly PlacedDamage[] {
-  const failed = checked.filter(({ held }) => !held);
+  // The groups of a check are copies if the run was made by a worker, so they are compared by their content.
+  const failed = checked
+    .filter(({ held }) => !held)
+    .map(({ column, brokenBy }) => ({
+      column,
+      groups: brokenBy && new Set(brokenBy.map((each) => JSON.stringify(each))),
+    }));
+  const failedByColumn = groupBy(failed, ({ column }) => column);
   return work.groups.flatMap((group) => {
     const column = findGroupColumn(group, messages);
     if (column === undefined) return [];
-    // The groups of a check are copies if the run was made by a worker.
-    const isSame = (other: JobGroup): boolean => JSON.stringify(other) === JSON.stringify(group);
-    const hasFailed = failed.some(
-      (check) => check.column === column && (check.brokenBy?.some(isSame) ?? true),
-    );
+    const content = JSON.stringify(group);
+    const hasFailed = (failedByColumn.get(column) ?? []).some(({ groups }) => groups?.has(content) ?? true);
     const { queue, consumers, publishers, jobs } = group;
     return { column, queue, consumers, publishers, jobs, hasFailed };
   });
