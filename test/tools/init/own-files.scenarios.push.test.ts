@@ -164,10 +164,7 @@ test.each<[string, object]>([
   const scenario = load();
   expect(listUnusedBindings(scenario, new BindingGraph(scenario))).toEqual([]);
   expect(written.expect.accept).toBe('too_few_nodes');
-  const { failures, work } = simulate(scenario).result;
-  // An invented publisher does not republish, and a generated check allows nothing on a guess.
-  expect(failures.filter(({ columns }) => columns?.join() !== 'unconfirmed')).toEqual([]);
-  expect(work).toMatchObject({ gone: 0, parked: 0, waiting: 0 });
+  expect(simulate(scenario).result).toMatchObject({ failures: [], work: { gone: 0, parked: 0, waiting: 0 } });
 });
 
 test.each([

@@ -77,8 +77,9 @@ function describeBootRefusals(series: string, settings: readonly ConfSetting[]):
 
 const INVENTED_CLIENTS: Guess = {
   kind: 'clients',
-  sentence: 'Client behaviour is assumed: publishers use confirms, and consumers acknowledge manually.',
-  entry: 'invented clients that use confirms and acknowledge manually',
+  sentence:
+    'Client behaviour is assumed: publishers use confirms and republish, and consumers acknowledge manually.',
+  entry: 'invented clients that use confirms, republish and acknowledge manually',
 };
 
 function describeClients(origins: readonly ClientOrigin[]): readonly Guess[] {

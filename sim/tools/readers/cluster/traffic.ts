@@ -126,7 +126,7 @@ export function generateTraffic(
           rate,
           start: '1s',
           stop,
-          ...(code?.keys ?? { confirms: true }),
+          ...(code?.keys ?? { confirms: true, republish_unconfirmed: true }),
           ...limitFailover?.(code),
         },
       },

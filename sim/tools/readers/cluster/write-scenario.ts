@@ -180,7 +180,7 @@ export function writeFirstScenario(
           nodes,
           `${lastsS}s`,
           set !== null,
-          request.isCheck !== true || !topology.origins.some(guessesConfirms),
+          request.isCheck !== true || hasKnownConfirms(topology.origins),
         )
       : [`settle: ${incident.settle}`],
   );
@@ -499,8 +499,10 @@ const UNCONFIRMED_ONCE_KNOWN = [
   '  # unconfirmed: any',
 ];
 
-function guessesConfirms({ role, code }: ClientOrigin): boolean {
-  return role === 'publisher' && (code?.guessed.includes('confirms') ?? true);
+/** Only the publishers that were found in code count, because the invented ones republish what is unconfirmed. */
+function hasKnownConfirms(origins: readonly ClientOrigin[]): boolean {
+  const found = origins.flatMap(({ role, code }) => (role === 'publisher' ? (code ?? []) : []));
+  return found.length > 0 && !found.some(({ guessed }) => guessed.includes('confirms'));
 }
 
 function formatFooter(
