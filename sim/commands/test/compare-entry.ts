@@ -31,6 +31,7 @@ import { ServiceMatches } from './service-matches.ts';
 import { baselineMetrics, BURSTS, computeAllowedRange, type Tolerances } from './tolerance.ts';
 import { listUnrecordedParts } from './uncompared.ts';
 import { listLostSafeguards } from './lost-safeguards.ts';
+import { createRenameTest } from './renamed-owners.ts';
 import { listExperimentShortfalls } from './weakened-experiment.ts';
 import { listStageShortfalls } from './stage-changes.ts';
 
@@ -149,7 +150,7 @@ function compareScorecards(
       ...compareSetups(entry, report, rename, services),
       ...listStageShortfalls(entry, report),
       ...(entry.safeguards && report.safeguards
-        ? listLostSafeguards(entry.safeguards, report.safeguards)
+        ? listLostSafeguards(entry.safeguards, report.safeguards, createRenameTest(entry, report))
         : []),
     ],
     grid,

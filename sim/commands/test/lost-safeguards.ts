@@ -1,6 +1,7 @@
 /** Finds the safeguards that a setup has lost since its baseline. No run has to show what that costs. */
 import { quote } from '../../output/words/phrases.ts';
 import { type Safeguard, safeguardEffects } from '../survival/index.ts';
+import type { RenameTest } from './renamed-owners.ts';
 import type { BaselineShortfall, StoredSafeguards } from './report.ts';
 
 const NOUNS = { queues: 'Queue', publishers: 'Publisher', consumers: 'Consumer' } as const;
@@ -10,9 +11,12 @@ type SafeguardsByName = StoredSafeguards['queues'];
 export function listLostSafeguards(
   before: StoredSafeguards,
   after: StoredSafeguards,
+  canBeRenamed: RenameTest,
 ): readonly BaselineShortfall[] {
   return (['queues', 'publishers', 'consumers'] as const).flatMap((owners) =>
-    listLosses(before[owners] ?? {}, after[owners] ?? {}).map(([name, safeguard]): BaselineShortfall => ({
+    listLosses(before[owners] ?? {}, after[owners] ?? {}, (old, added) =>
+      canBeRenamed(owners, old, added),
+    ).map(([name, safeguard]): BaselineShortfall => ({
       kind: 'resilience',
       was: 1,
       is: 0,
@@ -21,10 +25,14 @@ export function listLostSafeguards(
   );
 }
 
-/** An owner whose name is gone is compared with the new one that has kept most of its safeguards. Each new one counts once. */
+/**
+ * An owner whose name is gone is compared with a new one in its place. If there are several, that is the one that has
+ * kept most of its safeguards. Each new one counts once.
+ */
 function listLosses(
   before: SafeguardsByName,
   after: SafeguardsByName,
+  canBeRenamed: (old: string, added: string) => boolean,
 ): readonly (readonly [name: string, safeguard: Safeguard])[] {
   const added = new Set(Object.keys(after).filter((name) => !Object.hasOwn(before, name)));
   const known = Object.keys(safeguardEffects) as Safeguard[];
@@ -35,7 +43,9 @@ function listLosses(
       known
         .filter((each) => had.includes(each) && !after[name]!.includes(each))
         .map((each) => [name, each] as const);
-    const [successor] = (Object.hasOwn(after, old) ? [old] : [...added])
+    const [successor] = (
+      Object.hasOwn(after, old) ? [old] : [...added].filter((name) => canBeRenamed(old, name))
+    )
       .map((name) => ({ name, lost: listLost(name) }))
       .toSorted((a, b) => a.lost.length - b.lost.length || after[a.name]!.length - after[b.name]!.length);
     if (successor === undefined) return [];

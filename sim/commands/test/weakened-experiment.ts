@@ -20,10 +20,7 @@ export function listExperimentShortfalls(
   before: StoredSettings,
   after: StoredSettings,
 ): readonly BaselineShortfall[] {
-  const [was, is] = [collectNames(before), collectNames(after)];
-  // A name that only one side has may have been renamed, so all such names count as the same.
-  const hideRenamed = (text: string): string =>
-    text.replaceAll(WORD, (word) => (was.has(word) === is.has(word) ? word : '?'));
+  const hideRenamed = createRenameMask(before, after);
   const subtract = (all: readonly StoredItem[], others: readonly StoredItem[]): readonly string[] => {
     const left = others.map(({ identity }) => hideRenamed(identity));
     return all.flatMap(({ identity, text }) => {
@@ -48,6 +45,12 @@ export function listExperimentShortfalls(
       text: `The scenario now has ${loss} under intended_loss`,
     })),
   ];
+}
+
+/** A name that only one side has may have been renamed, so the function replaces all such names by the same sign. */
+export function createRenameMask(before: StoredSettings, after: StoredSettings): (text: string) => string {
+  const [was, is] = [collectNames(before), collectNames(after)];
+  return (text) => text.replaceAll(WORD, (word) => (was.has(word) === is.has(word) ? word : '?'));
 }
 
 interface StoredItem {

@@ -104,7 +104,7 @@ test.each([
 });
 
 const compareSafeguards = (before: typeof sound, after: typeof sound) =>
-  listLostSafeguards(before.safeguards, after.safeguards).map(({ text }) => text);
+  listLostSafeguards(before.safeguards, after.safeguards, () => false).map(({ text }) => text);
 
 test('it is a regression if a client keeps its messages less safely', () => {
   const early = survey(PRINT_SHOP.replace('prefetch: 5', '$&, ack: early'));

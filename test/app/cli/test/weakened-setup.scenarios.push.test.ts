@@ -48,3 +48,45 @@ describe.each(['of-3.0.0.json', 'of-today.json'])('with the baseline %s', (basel
     expect(await compare(text, baseline)).toMatchObject({ status: 'passed', findings: [] });
   });
 });
+
+describe('with names that are gone and new ones', () => {
+  const TWO_WORKERS = `${ORDERS.replace(/queues:.*\n/, '')
+    .replace('prefetch: 10', 'prefetch: 10, dedupe: shared')
+    .replace(
+      'chaos:',
+      '  - { name: helper, consume: { queue: jobs, via: [mq3, mq2], prefetch: 10, dedupe: shared } }\nchaos:',
+    )}queues:
+  - { name: jobs, type: quorum, arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: failed } }
+  - { name: failed, type: quorum }
+  - { name: spare, type: quorum }
+`;
+  const RENAMED = TWO_WORKERS.replace('worker', 'packer').replace('helper', 'loader');
+  beforeAll(async () => void (await compare(TWO_WORKERS, 'two-workers.json', '--update')));
+
+  test.each([
+    ['two renamed consumers', RENAMED, []],
+    [
+      'two renamed consumers, of which one has lost a safeguard',
+      RENAMED.replace(', dedupe: shared', ', dedupe: true'),
+      ['Consumer "packer" no longer deduplicates in a shared store'],
+    ],
+    [
+      'a renamed dead-letter queue without replicas',
+      TWO_WORKERS.replace('failed, type: quorum', 'failed').replaceAll('failed', 'parked'),
+      ['Queue "parked" no longer has replicas', 'Queue "parked" no longer has a delivery limit'],
+    ],
+    [
+      'a renamed queue without replicas',
+      TWO_WORKERS.replace('jobs, type: quorum', 'jobs, declare_on: mq2').replaceAll('jobs', 'tasks'),
+      ['Queue "tasks" no longer has replicas', 'Queue "tasks" no longer has a delivery limit'],
+    ],
+    [
+      'a deleted quorum queue and an unrelated classic one',
+      TWO_WORKERS.replace('spare, type: quorum', 'scratch'),
+      [],
+    ],
+  ])('%s', async (_, text, losses) => {
+    const { shortfalls = [] } = (await compare(text, 'two-workers.json')).comparison ?? {};
+    expect(shortfalls.filter(({ kind }) => kind === 'resilience').map((each) => each.text)).toEqual(losses);
+  });
+});
