@@ -43,7 +43,7 @@ function listSharedQueues({ expect, workloads }: Scenario, { consumers }: RunFlo
         kind: 'shared_queue',
         subject: queue,
         line: workloads.find(({ name }) => name === names.at(-1))?.line,
-        sentence: `${capitalise(formatNounWithNames('consumer', names))} share queue ${quote(queue)}, so each of them gets only some of its messages. For instances of one service, use "count", or names that differ only in a number or a place.`,
+        sentence: `${capitalise(formatNounWithNames('consumer', names))} share queue ${quote(queue)}, so each of them gets only some of its messages. For instances of one service, use "count", or names that differ only in a number, a letter, a compass direction, or their node or zone.`,
       },
     ];
   });
@@ -51,8 +51,8 @@ function listSharedQueues({ expect, workloads }: Scenario, { consumers }: RunFlo
 
 /**
  * True for instances of one service that are written as several workloads, as is necessary if they differ in their
- * zones or addresses. They do the same job, and their names differ only in a number or a place, like `ledger-east` and
- * `ledger-west`.
+ * zones or addresses. They do the same job, and their names differ only in a number, a letter or a place, like
+ * `ledger-east` and `ledger-west`.
  */
 function areInstances(workloads: readonly Workload[]): boolean {
   const countDistinct = (read: (workload: Workload) => string | undefined): number =>
@@ -61,7 +61,7 @@ function areInstances(workloads: readonly Workload[]): boolean {
   const nameService = ({ name, via, zone }: Workload): string => {
     const places = new Set([zone ?? '', ...via.map((each) => each.name)].flatMap(splitWords));
     return splitWords(name)
-      .filter((word) => !places.has(word) && !INSTANCE_WORD.test(word))
+      .filter((word) => !places.has(word) && !LETTER_OR_DIRECTION.test(word))
       .join(' ');
   };
   return (
@@ -69,9 +69,8 @@ function areInstances(workloads: readonly Workload[]): boolean {
   );
 }
 
-/** Words that tell instances apart, and say nothing about their job. */
-const INSTANCE_WORD =
-  /^(?:[a-z]|(?:north|south)?(?:east|west)?|central|left|right|near|far|eu|us|dc|az|zone|node|pod|blue|green|primary|backup|standby|one|two|three|first|second|third)$/;
+/** Only names can tell instances from services, so this is a convention that the manual states. Any other word fails. */
+const LETTER_OR_DIRECTION = /^(?:[a-z]|north|south|east|west)$/;
 
 function splitWords(name: string): readonly string[] {
   return (name.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+/g) ?? []).map((word) => word.toLowerCase());

@@ -133,7 +133,9 @@ describe('the gaps that only survives has', () => {
     ['biller-2', 'mq1', []],
     ['biller-2', 'mq2', []],
     ['west_biller', 'mq2', []],
-    ['BillerEU', 'mq1', []],
+    ['BillerB', 'mq1', []],
+    ['biller-mq1', 'mq1', []],
+    ['biller-backup', 'mq1', ['shared_queue billing']],
     ['mailer-2', 'mq1', ['shared_queue billing']],
     ['biller-audit', 'mq1', ['shared_queue billing']],
   ])('%s on %s is only another instance if the names differ in a number or a place', (name, node, gaps) => {
