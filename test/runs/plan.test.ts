@@ -11,6 +11,8 @@ test.each([
   ['a distribution of processing times', { consume: 'processing_time: { median: 10ms, p99: 1s }' }, 5],
   ['retries with jitter', { consume: 'poison: 10%, retry: { attempts: 3, delay: 1s, jitter: full }' }, 5],
   ['random arrivals', { publish: 'rate: 5/s, arrivals: random' }, 5],
+  ['addresses in a fixed order', { consume: 'via: [mq1, mq2]' }, 1],
+  ['addresses that the library shuffles', { consume: 'client: java, via: [mq1, mq2]' }, 5],
   ['packet loss', { more: 'links: [{ between: [mq1, mq2], loss: 1% }]' }, 5],
 ])(
   'a scenario with %s',

@@ -57,3 +57,12 @@ test('duplicates leave at_least_once, and stay forbidden for the other consumers
   );
   expect((await check(setup, line)).status).toBe('passed');
 });
+
+test('a line that keeps at_least_once also accepts the idle consumer that this guarantee would fail on', async () => {
+  const setup = addFault('{ at: 4500ms, reset_client: worker }')
+    .replace('queues: [', 'queues: [{ name: refunds }, ')
+    .replace('chaos:', '  - { name: clerk, consume: { queue: refunds } }\nchaos:');
+  const { line } = await check(setup, 'expect: { guarantee: exactly_once }');
+  expect(line).toMatch(/guarantee: at_least_once.*idle_consumer/);
+  expect((await check(setup, line)).status).toBe('passed');
+});
