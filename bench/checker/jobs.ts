@@ -429,7 +429,7 @@ class JobReplay {
       // Where a reader begins depends on its offset and on when it attached.
       return {
         ...job,
-        states: isGone && !isUpstream ? ['gone'] : mayBeSkipped ? ['gone', 'waiting'] : ['waiting'],
+        states: isGone && !isUpstream ? ['gone'] : ['waiting', ...(mayBeSkipped ? (['gone'] as const) : [])],
         min: message.sequence < first || this.deleted.has(queue) ? 0 : 1,
       };
     });
