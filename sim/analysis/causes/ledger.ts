@@ -276,7 +276,7 @@ export class Ledger {
       estimatePublishUs: (publisher, sequence) => this.jobs.estimatePublishUs(publisher, sequence),
       isLastMoment: (publisher, sequence) => this.jobs.isLastMoment(publisher, sequence, endUs),
     });
-    outcomes.settle(this.readers.gaps);
+    outcomes.settle([...this.readers.gaps, ...this.jobs.listSkippedEnds()]);
     const series = this.series.close(outcomes.groups.sorted());
     const { lossClock } = outcomes;
     const { work, settled } = settleServices(

@@ -65,8 +65,6 @@ export const describeChainFinding = createDescriber<ChainFindingSubjects>({
   neverAcknowledges: (consumer) => `Consumer "${consumer}" never acknowledges`,
   lostPrefetch: (consumers, queue) =>
     `${formatSubject('consumer', consumers)} had received these messages but not processed them, and queue "${queue}" no longer had them to redeliver`,
-  skippedUnread: (consumers, stream) =>
-    `${formatSubject('consumer', consumers)} resubscribed to stream "${stream}" at offset next, skipping the unread messages`,
   abandonedDeliveries: (consumers, stream) =>
     `${formatSubject('consumer', consumers)} had received these messages but not processed them, and resumed stream "${stream}" after them`,
   skipsRedelivered: (consumer, requeues) =>

@@ -196,11 +196,7 @@ export class JobTracer {
   /** A stream redelivers nothing, so what a consumer had received but not processed goes with its connection. */
   private explainAbandonedDeliveries(group: JobGroup, cause: LoggedRecord): Explanation {
     const { queue, consumers } = group;
-    const finding = conclude(
-      group.delivered === undefined ? 'skippedUnread' : 'abandonedDeliveries',
-      consumers,
-      queue,
-    );
+    const finding = conclude('abandonedDeliveries', consumers, queue);
     const written = listKeys(consumers, ['track_offset', 'offset', 'arguments.x-stream-offset']);
     return createOrigin(group, finding, { written, causes: [cause] });
   }

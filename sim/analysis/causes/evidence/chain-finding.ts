@@ -23,7 +23,6 @@ export interface ChainFindingSubjects {
   testMessage: [queue: string];
   neverAcknowledges: [consumer: string];
   lostPrefetch: [consumers: NameList, queue: string];
-  skippedUnread: [consumers: NameList, stream: string];
   abandonedDeliveries: [consumers: NameList, stream: string];
   skipsRedelivered: [consumer: string, requeues: readonly Span[]];
   failedBatch: [consumer: string];

@@ -16,6 +16,7 @@ import { findMoveCause, findRepeatCause } from './causes-repeated.ts';
 import {
   findCauseAtEnd,
   findGapCause,
+  findResumptionCause,
   findLockingCause,
   findStarvingCause,
   findSynchronisingCause,
@@ -333,8 +334,10 @@ export class Outcomes {
   private settleGap({ copies, isRead, client, from, to, decision }: SkippedRange): void {
     const { publisher, queue } = copies;
     const workloadCounts = this.accounts.workload(client).counts;
-    const jump = this.accounts.decisions.at(decision)!;
-    const cause = findGapCause(jump, queue.name, this.history);
+    const cause =
+      typeof decision === 'number'
+        ? findGapCause(this.accounts.decisions.at(decision)!, queue.name, this.history)
+        : findResumptionCause(this.accounts.journal.text(client), queue.name, decision, this.history);
     const atJump = { publisher, cause, atUs: cause.timeUs, untilUs: cause.timeUs, isNacked: false };
     for (let sequence = from; sequence < to; sequence += 1) {
       const copyFlags = copies.flags.get(sequence);

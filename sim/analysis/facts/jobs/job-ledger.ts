@@ -16,6 +16,8 @@ import type { Stays } from '../messages/stays.ts';
 import type { SeriesPoint } from '../../result/result.ts';
 import { judgeBacklogs, judgeRetries, watchLongestTasks } from './backlogs.ts';
 import { Demand } from './demand.ts';
+import type { SkippedRange } from '../messages/stream-readers.ts';
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import { JobAccounts } from './job-accounts.ts';
 import type { JobSources } from './job-sources.ts';
 import {
@@ -140,6 +142,21 @@ export class JobLedger {
   /** True if the message was published so shortly before the end that it may still have been in flight. */
   isLastMoment(publisher: PublisherAccount, sequence: number, endUs: number): boolean {
     return this.jobs.getPublisherJobs(publisher).clock.isLastMoment(sequence, endUs);
+  }
+
+  /** The last messages of streams, which a reader skipped when it resumed at `next`. */
+  listSkippedEnds(): readonly SkippedRange[] {
+    const { jobs } = this;
+    return jobs.accounts.publishers
+      .flatMap(({ copyAccounts }) => copyAccounts)
+      .flatMap((copies) =>
+        [...jobs.getCopyJobs(copies).readers].flatMap(([client, { highestReceived, resumptions }]) => {
+          const last = resumptions.at(-1);
+          if (last === undefined || last.highestPassed <= highestReceived) return [];
+          const decision = { timeUs: last.mark.timeUs, because: last.mark.cause?.number ?? NO_RECORD };
+          return { copies, isRead: () => false, client, from: highestReceived + 1, to: last.highestPassed + 1, decision };
+        }),
+      );
   }
 
   /** Throws InvariantError if the states do not add up. */

@@ -42,7 +42,8 @@ export interface SkippedRange {
   readonly client: number;
   readonly from: number;
   readonly to: number;
-  readonly decision: number;
+  /** The decision, or the moment of a resumption that no later message has followed. */
+  readonly decision: number | { readonly timeUs: number; readonly because: number };
 }
 
 /** Compares a delivery with the earlier deliveries to the same consumer. */

@@ -38,9 +38,11 @@ workloads:
   - { name: gate, publish: { routing_key: scans, via: ash, rate: 4/s, stop: 15s, confirms: true } }
   - { name: tally, consume: { queue: scans, via: [oak, ash], prefetch: 2, processing_time: 1s, heartbeat: 5s } }
 chaos: [{ at: 20s, ${fault}, for: 15s }]`);
-      expect(causes.filter(({ outcome }) => outcome === 'stuck')).toMatchObject([
-        { kind: 'found_began_behind', settings: [{ key: 'track_offset', value: 'false' }] },
-      ]);
+      expect(causes[0]).toMatchObject({
+        outcome: 'dropped',
+        kind: 'found_began_behind',
+        settings: [{ key: 'track_offset', value: 'false' }],
+      });
       expect(screen).not.toMatch(/lost quorum|lost track/);
       expect(screen).not.toMatch(/At the end.* stuck/);
     },
