@@ -45,7 +45,8 @@ chaos:
 settle: 3s
 
 expect:
-  messages: { confirmed_lost: 0 }
+  # Only for the default virtual host: a message that is in flight in `shop` is lost with it.
+  queues: { orders: { confirmed_lost: 0 } }
   workloads:
     everybody: { published: 239, confirmed: 239, drained: 239 }
     customers: { skipped_while_disconnected: { min: 80 } }

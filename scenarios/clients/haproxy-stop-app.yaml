@@ -24,6 +24,8 @@ chaos:
 settle: 60s
 
 expect:
+  # The sender does not republish, so a message that is in flight at the stop would stay unconfirmed.
+  unconfirmed: "<= 1"
   messages: { published: 2, confirmed: 2, confirmed_lost: 0, delivered: 2, duplicated: 0, drained: 0 }
   at:
     - { time: 50s, clients: { sender: connected }, queues: { ha.q: { master: [rabbit2, rabbit3], messages_ready: 2 } } }
