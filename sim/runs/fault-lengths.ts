@@ -182,7 +182,7 @@ export function moveSteps(
 }
 
 export function changeTime(path: string, us: number, newUs: number): readonly TimeChange[] {
-  const value = newUs >= 1_000_000 ? `${newUs / 1_000_000}s` : formatTime(newUs);
+  const value = newUs >= 1_000_000 || newUs % 1000 !== 0 ? `${newUs / 1_000_000}s` : formatTime(newUs);
   return newUs === us ? [] : [{ path, value }];
 }
 

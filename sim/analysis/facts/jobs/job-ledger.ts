@@ -154,7 +154,14 @@ export class JobLedger {
           const last = resumptions.at(-1);
           if (last === undefined || last.highestPassed <= highestReceived) return [];
           const decision = { timeUs: last.mark.timeUs, because: last.mark.cause?.number ?? NO_RECORD };
-          return { copies, isRead: () => false, client, from: highestReceived + 1, to: last.highestPassed + 1, decision };
+          return {
+            copies,
+            isRead: () => false,
+            client,
+            from: highestReceived + 1,
+            to: last.highestPassed + 1,
+            decision,
+          };
         }),
       );
   }
