@@ -11,19 +11,11 @@ async function writeScenario(nodes = 'a'): Promise<string> {
   return (await init({ definitions, nodes })).scenario;
 }
 
-/** The confirms of these publishers are a guess, which a user has to confirm. */
+/** The confirms of the publishers in this code are a guess, which a user has to confirm. */
 const confirmGuess = (text: string): string => text.replace('# unconfirmed: any', 'unconfirmed: any');
 
 const runTest = (text: string) =>
-  perform([
-    'test',
-    fileWith('mill.yaml', confirmGuess(text)),
-    '--seeds',
-    '1',
-    '--jobs',
-    '1',
-    '--no-remedies',
-  ]);
+  perform(['test', fileWith('mill.yaml', text), '--seeds', '1', '--jobs', '1', '--no-remedies']);
 
 test('a sound single node passes, and the verdict names the missing failover', async () => {
   const { code, out } = await runTest(await writeScenario());
@@ -50,7 +42,7 @@ test.each([
   ['automatic acknowledgements', writeClient('True', 2, 'True'), 1],
 ])('the check of a single node with %s ends with the right exit code', async (_, client, expected) => {
   const root = repository({ 'compose.yaml': compose({ image: 'rabbitmq:4.2' }), 'loom.py': client });
-  const { code, out } = await runTest((await init(root)).scenario);
+  const { code, out } = await runTest(confirmGuess((await init(root)).scenario));
   expect(code).toBe(expected);
   expect(/\blost\b(?! disk)/.test(out)).toBe(expected === 1);
 });
