@@ -15,7 +15,7 @@ import type { Backlog } from '../shared/backlog.ts';
 import type { DeadLetterWorkerPid } from './dead-letter-worker.ts';
 import type { FifoConfig } from './fifo-config.ts';
 import type { FifoVersion } from './quorum-parts.ts';
-import type { QueuedMessage } from './waiting-messages.ts';
+import { countReportedDeliveries, type QueuedMessage } from './waiting-messages.ts';
 
 /** The identity of a consumer: its tag and its channel. */
 export class ConsumerId {
@@ -124,6 +124,11 @@ export function estimateCommandBytes(command: LogCommand): number {
 export interface DeliveryItem {
   readonly id: number;
   readonly queued: QueuedMessage;
+  readonly redelivered: boolean;
+}
+
+export function createDeliveryItem(id: number, queued: QueuedMessage): DeliveryItem {
+  return { id, queued, redelivered: countReportedDeliveries(queued) > 0 };
 }
 
 /** News for a channel: the queue is full, it accepts publishes again, or it was deleted. */

@@ -102,9 +102,8 @@ export class Consumption {
   }
 
   /** The delivery in the form that the channel uses. */
-  delivery(consumerTag: string, { id, queued }: DeliveryItem): QueueDelivery {
+  delivery(consumerTag: string, { id, queued, redelivered }: DeliveryItem): QueueDelivery {
     const { queue, port } = this;
-    const redelivered = countReportedDeliveries(queued) > 0;
     const message = redelivered ? addDeliveryCount(queued, this.parts.tellsAcquiredCount) : queued.message;
     return { queue, consumerTag, queuePid: port.process.pid, messageId: id, redelivered, message };
   }

@@ -8,11 +8,11 @@ import { appendTo } from '../../../kernel/append-to.ts';
 import { invariant } from '../../../kernel/invariant.ts';
 import type { DeathReason } from '../../../world/records/messages.ts';
 import { rulesByName, type Rule } from '../../../catalog/rules/registry.ts';
-import type { DeliveryItem } from './commands.ts';
+import { createDeliveryItem, type DeliveryItem } from './commands.ts';
 import type { FifoConsumer, FifoState } from './fifo-state.ts';
 import type { MachineEffects } from './machine-effects.ts';
 import type { QuorumRecords } from './quorum-records.ts';
-import { computeDelayUs, countReportedDeliveries, type QueuedMessage } from './waiting-messages.ts';
+import { computeDelayUs, type QueuedMessage } from './waiting-messages.ts';
 
 const { QQ_25, QQ_26, QQ_32, QQ_34, QQ_44 } = rulesByName;
 
@@ -90,10 +90,10 @@ export function assign(state: FifoState, context: ApplyContext, consumer: FifoCo
     consumer.deadlines.set(id, dueUs);
     state.noteDeadline(dueUs);
   }
-  const redelivered = countReportedDeliveries(queued) > 0;
-  if (redelivered) context.records.markRule(state.version.rules.redelivered);
-  context.records.taken(queued.message, redelivered, consumer.noAck, consumer.id.pid);
-  return { id, queued };
+  const item = createDeliveryItem(id, queued);
+  if (item.redelivered) context.records.markRule(state.version.rules.redelivered);
+  context.records.taken(queued.message, item.redelivered, consumer.noAck, consumer.id.pid);
+  return item;
 }
 
 /** Puts a consumer with credit into the service queue, or removes a `once` consumer without messages. */

@@ -28,6 +28,7 @@ import { rulesByName } from '../../../catalog/rules/registry.ts';
 import { ConsumerStateNotifier } from '../shared/consumer-state.ts';
 import { DepthRecorder } from '../shared/depth-recorder.ts';
 import {
+  createDeliveryItem,
   estimateCommandBytes,
   type AskCheckedOut,
   type DeliveryItem,
@@ -356,7 +357,7 @@ export class QuorumMachine extends StateMachine {
     const items: DeliveryItem[] = [];
     for (let id = from; id <= to; id += 1) {
       const queued = held.get(id);
-      if (queued !== undefined) items.push({ id, queued });
+      if (queued !== undefined) items.push(createDeliveryItem(id, queued));
     }
     return items;
   }

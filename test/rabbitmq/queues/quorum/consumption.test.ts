@@ -4,7 +4,11 @@ import { expect, test } from 'vitest';
 import { BasicMessage } from '../../../../sim/rabbitmq/broker/amqp/basic-message.ts';
 import type { ChannelPort, QueueDelivery } from '../../../../sim/rabbitmq/broker/queue-type.ts';
 import type { CallOutcome } from '../../../../sim/world/erlang/erlang-process.ts';
-import type { AskCheckedOut, DeliveryItem } from '../../../../sim/rabbitmq/queues/quorum/commands.ts';
+import {
+  createDeliveryItem,
+  type AskCheckedOut,
+  type DeliveryItem,
+} from '../../../../sim/rabbitmq/queues/quorum/commands.ts';
 import { Consumption } from '../../../../sim/rabbitmq/queues/quorum/consumption.ts';
 import { getQuorumParts } from '../../../../sim/rabbitmq/queues/quorum/quorum-parts.ts';
 import { getVersion } from '../../../../sim/catalog/versions/versions.ts';
@@ -13,17 +17,14 @@ import { pid } from './machine.ts';
 /** The message with this number for its consumer. Its sequence number is the same. */
 function item(id: number): DeliveryItem {
   const message = new BasicMessage(1, id, '', 'q', { persistent: true }, 10, id);
-  return {
-    id,
-    queued: {
-      index: id + 1,
-      message,
-      bytes: message.bodyBytes,
-      acquiredCount: 0,
-      deliveryCount: 0,
-      expiresAtUs: 0,
-    },
-  };
+  return createDeliveryItem(id, {
+    index: id + 1,
+    message,
+    bytes: message.bodyBytes,
+    acquiredCount: 0,
+    deliveryCount: 0,
+    expiresAtUs: 0,
+  });
 }
 
 /** A channel with a consumer `c`, to which the queue has delivered `held` messages that are not settled. */
