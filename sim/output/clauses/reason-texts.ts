@@ -133,8 +133,11 @@ const TEXTS: StatementTexts<ReasonSubjects> = {
     const { nacks } = chooseVocabulary(protocols);
     return `${node} looks for a quorum queue's leader on the node where it last saw it, and ${nacks} publishes while that node is unavailable`;
   },
-  registersElsewhere: (publisher, protocols, awaited, queue) =>
-    `The ${chooseVocabulary(protocols).channel} of "${publisher}" was blocked until it could register with ${nameQueue(awaited, 'quorum')}, which also held up its messages for "${queue}"`,
+  registersElsewhere: (publisher, protocols, awaited, queue) => {
+    const blocked = `The ${chooseVocabulary(protocols).channel} of "${publisher}" was blocked until it could register with ${nameQueue(awaited, 'quorum')}`;
+    // A message that the channel has not routed yet has no queue.
+    return queue === '' ? blocked : `${blocked}, which also held up its messages for "${queue}"`;
+  },
   lettersInCircle: (queue, before) =>
     `Queue "${queue}" cannot dead-letter these messages because that would form a cycle: they have already been in "${before}", and no consumer has rejected them since`,
   lettersUnwanted: (queue, route) =>
