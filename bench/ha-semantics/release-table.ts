@@ -6,7 +6,7 @@ import { simulate } from '../../sim/engine/simulate.ts';
 import { loadFile } from '../../sim/scenario/load.ts';
 import { ScenarioError } from '../../sim/scenario/problem.ts';
 import { asRecording } from '../../sim/tools/conform/conformance/recording.ts';
-import { listClaimFiles, locateRecording } from './claims.ts';
+import { listClaimFiles, locateRecording, UNRECORDED_CLAIMS } from './claims.ts';
 
 export const CLAIMS_PAGE = 'docs/reference/ha-semantics.md';
 
@@ -48,13 +48,18 @@ function formatGroup(folder: string): string {
 }
 
 function formatRow(file: string): string {
-  const cells = loadFile(file);
-  const brokers = cells.map((cell) => {
+  const holding = formatReleases(RELEASES.filter((release) => holdsIn(file, release)));
+  return `| [${loadFile(file)[0]!.description}](../../${file}) | ${holding} | ${formatBrokers(file)} |`;
+}
+
+function formatBrokers(file: string): string {
+  const reason = UNRECORDED_CLAIMS.get(file);
+  if (reason !== undefined) return `none: ${reason}`;
+  const brokers = loadFile(file).map((cell) => {
     const { broker } = asRecording(JSON.parse(readFileSync(locateRecording(cell), 'utf8')));
     return /[\d.]+/.exec(broker)![0];
   });
-  const holding = formatReleases(RELEASES.filter((release) => holdsIn(file, release)));
-  return `| [${cells[0]!.description}](../../${file}) | ${holding} | ${[...new Set(brokers)].join(', ')} |`;
+  return [...new Set(brokers)].join(', ');
 }
 
 /** Only the written expectations count: without mirrors, a fault may miss the traffic and still show the claim. */

@@ -101,6 +101,7 @@
 
 - rule: CLU-14
   breaks: 'waits for its peers in spite of force_boot'
+  claim: 4-promotion/offline-forget-promotes-the-survivor
   file: sim/rabbitmq/metadata/mnesia/loading.ts
   original: 'if (directory.forceLoad) {'
   replacement: 'if (directory.forceLoad && this.wasLast) {'

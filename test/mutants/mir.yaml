@@ -220,6 +220,7 @@
 
 - rule: MIR-29
   breaks: 'keeps what an interrupted synchronisation had brought'
+  claim: 3-synchronisation/interrupted-synchronisation-loses-all
   file: sim/rabbitmq/queues/mirrored/mirror-sync.ts
   original: 'this.empty(''sync_interrupted'', MIR_29);'
   replacement: ''
@@ -336,6 +337,7 @@
 
 - rule: MIR-44
   breaks: 'sends a cancel to clients that cannot understand it'
+  claim: 5-clients/lost-queue-cancels-its-consumers
   file: sim/rabbitmq/broker/channels/consuming.ts
   original: 'if (!channel.owner.consumerCancelNotify) return;'
   replacement: ''
@@ -480,3 +482,31 @@
   file: sim/rabbitmq/queues/mirrored/leader-sync.ts
   original: 'process.receiveOnly((message) => this.accepts(message));'
   replacement: ''
+
+- rule: MIR-25
+  breaks: 'drops no replica when the policy changes'
+  claim: 2-placement/new-policy-moves-the-mirrors
+  file: sim/rabbitmq/queues/mirrored/mirror-set.ts
+  original: 'for (const node of unwanted) dropMirror(context, caller, record.name, node, MIR_25);'
+  replacement: ''
+
+- rule: MIR-28
+  breaks: 'copies messages without their TTL'
+  claim: 3-synchronisation/synchronisation-keeps-the-ttl
+  file: sim/rabbitmq/queues/mirrored/mirror-sync.ts
+  original: '{ needsConfirming: false, expiresAtUs }'
+  replacement: '{ needsConfirming: false, expiresAtUs: 0 }'
+
+- rule: MIR-33
+  breaks: 'forgets at its promotion the publishes that the dead leader never passed on'
+  claim: 5-clients/new-leader-confirms-pending-publishes
+  file: sim/rabbitmq/queues/mirrored/copy-matcher.ts
+  original: 'return { seen, awaitingConfirm, unmatched };'
+  replacement: 'return { seen, awaitingConfirm, unmatched: [] };'
+
+- rule: MIR-33
+  breaks: 'never confirms the publishes that waited for its disk at its promotion'
+  claim: 5-clients/confirms-wait-for-the-mirrors-disk
+  file: sim/rabbitmq/queues/mirrored/copy-matcher.ts
+  original: 'return { seen, awaitingConfirm, unmatched };'
+  replacement: 'return { seen, awaitingConfirm: [], unmatched };'

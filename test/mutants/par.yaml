@@ -104,6 +104,7 @@
 
 - rule: PAR-14
   breaks: 'lets the witness of a partial partition stay under ignore'
+  claim: 6-detection/partial-partition-is-made-complete
   file: sim/rabbitmq/partitions/strategies.ts
   original: 'partialPartition: (proxy) => actions.upgradeToFullPartition(proxy),'
   replacement: 'partialPartition: () => {},'
@@ -307,3 +308,10 @@
   file: sim/rabbitmq/partitions/strategies.ts
   original: 'if (!preferred(node)) actions.pauseUntil(() => preferred());'
   replacement: 'if (!hasMajority(port, node)) actions.pauseUntil(() => hasMajority(port));'
+
+- rule: PAR-7
+  breaks: 'stays paused until all members are back'
+  claim: 8-pausing/pause-minority-resumes-with-a-majority
+  file: sim/rabbitmq/partitions/strategies.ts
+  original: 'actions.pauseUntil(() => hasMajority(port));'
+  replacement: 'actions.pauseUntil(() => allMembersAlive(port));'

@@ -9,6 +9,7 @@
 
 - rule: QQ-3
   breaks: 'commits what one member has'
+  claim: 9-quorum-and-khepri/half-is-no-majority
   file: sim/world/raft/replicating.ts
   original: 'return have * 2 > peers.length + 1 - state.learners.length;'
   replacement: 'return have > 0;'
@@ -417,3 +418,10 @@
   original: 'if (release === undefined) return table;'
   replacement: 'if (release !== ''3.7'') return table;'
   noticed_by: { file: test/catalog/versions/old-releases.test.ts, test: 'QQ-62: 3.9 refuses' }
+
+- rule: QQ-22
+  breaks: 'does not flag the first redelivery'
+  claim: 9-quorum-and-khepri/quorum-redelivers-only-what-was-lost
+  file: sim/rabbitmq/queues/quorum/commands.ts
+  original: 'countReportedDeliveries(queued) > 0'
+  replacement: 'countReportedDeliveries(queued) > 1'

@@ -26,6 +26,6 @@ test('each mutant has its own name, and an existing test file or a reason why no
   }
 });
 
-test('each claim of the suite on high availability has one mutant', () => {
-  expect(mutants.flatMap(({ claimFile }) => claimFile ?? []).toSorted()).toEqual(listClaimFiles());
+test('each claim of the suite on high availability has a mutant', () => {
+  expect(new Set(mutants.flatMap(({ claimFile }) => claimFile ?? []))).toEqual(new Set(listClaimFiles()));
 });

@@ -1,7 +1,12 @@
 // Promise: a real broker did what each claim of scenarios/ha-semantics says, and `conform` agrees with its recording.
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { CLAIM_RECORDINGS_FOLDER, listClaimFiles, locateRecording } from '../../bench/ha-semantics/claims.ts';
+import {
+  CLAIM_RECORDINGS_FOLDER,
+  listClaimFiles,
+  locateRecording,
+  UNRECORDED_CLAIMS,
+} from '../../bench/ha-semantics/claims.ts';
 import { checkRecordedRun } from '../../bench/ha-semantics/recorded-checks.ts';
 import { loadFile } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
@@ -13,7 +18,9 @@ import { readRecording } from '../../sim/tools/conform/stored-recording.ts';
 /** More seeds run only if these differ from the recording. */
 const SEEDS = 3;
 
-const files = listClaimFiles().map((file) => [file, loadFile(file)] as const);
+const files = listClaimFiles()
+  .filter((file) => !UNRECORDED_CLAIMS.has(file))
+  .map((file) => [file, loadFile(file)] as const);
 const cells = files.flatMap(([, own]) => own);
 
 /** Throws if the scenario has changed since it was recorded. */

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: forgetting-a-node-deletes-its-queues
 description: >-
-  `forget_cluster_node` deletes the durable queues that only the forgotten node had, so they can be declared
-  again, empty.
+  `forget_cluster_node` refuses a running node, and deletes the durable queues that only a dead node had, which
+  cannot rejoin afterwards.
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2]
 queues:
@@ -10,10 +10,14 @@ queues:
 workloads:
   - { name: shop, publish: { routing_key: orders, via: rabbit1, messages: 10, start: 1s, confirms: true } }
 chaos:
-  - { at: 4s, kill: rabbit1 }
-  - { at: 6s, rabbitmqctl: forget_cluster_node rabbit1, on: rabbit2 }
-  - { at: 14s, amqp: { queue.declare: { queue: orders, durable: true } }, via: rabbit2 }
-settle: 5s
+  - { at: 2s, rabbitmqctl: forget_cluster_node rabbit2, on: rabbit1 }
+  - { at: 9s, kill: rabbit1 }
+  - { at: 11s, rabbitmqctl: forget_cluster_node rabbit1, on: rabbit2 }
+  - { at: 19s, amqp: { queue.declare: { queue: orders, durable: true } }, via: rabbit2 }
+  - { at: 20s, start: rabbit1 }
+settle: 15s
 expect:
   lost: 10
+  other_damage: any
+  timeline: [{ event: operator, on: rabbit1, fails: true }, { event: node_started, never: true }]
   at: [{ time: end, queues: { orders: { leader: rabbit2 } } }]

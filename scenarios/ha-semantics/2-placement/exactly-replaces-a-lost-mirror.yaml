@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: exactly-replaces-a-lost-mirror
 description: >-
-  With `ha-mode: exactly`, the count includes the leader, and a lost mirror is replaced on another node, where
+  With `ha-mode: exactly`, the count includes the leader, and a lost replica is replaced on another node, where
   it stays.
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2, rabbit3]
@@ -15,5 +15,10 @@ chaos:
   - { at: 4s, kill: rabbit2, for: 3s }    # the mirror is now on rabbit3, wherever it began
   - { at: 24s, kill: rabbit3, for: 3s }
 settle: 20s
+matrix:
+  chaos.1.kill: [rabbit1, rabbit3]
 expect:
-  at: [{ time: end, queues: { orders: { leader: rabbit1, mirrors: [rabbit2] } } }]
+  accept: idle_fault    # the mirror may begin on rabbit3
+  when:
+    rabbit1: { at: [{ time: end, queues: { orders: { leader: rabbit3, synchronised_mirrors: [rabbit2] } } }] }
+    rabbit3: { at: [{ time: end, queues: { orders: { leader: rabbit1, synchronised_mirrors: [rabbit2] } } }] }

@@ -16,6 +16,7 @@ settle: 5s
 matrix:
   workloads.shop.publish.declare.exclusive: [true, false]
 expect:
+  not_recovered: any
   when:
     true: { lost: 10, timeline: [{ event: queue_promoted, never: true }] }
     false: { lost: 0, timeline: [{ event: queue_promoted, node: rabbit2 }] }

@@ -18,6 +18,7 @@ settle: 5s
 matrix:
   policies.ha.definition.ha-sync-mode: [manual, automatic]
 expect:
+  not_recovered: any
   messages: { confirmed: 15 }
   when:
     manual: { lost: 10 }

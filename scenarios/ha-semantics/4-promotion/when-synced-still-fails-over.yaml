@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: when-synced-still-fails-over
 description: >-
-  `ha-promote-on-failure: when-synced` does not delay a failover to a synchronised mirror, which has even the
-  transient messages.
+  `ha-promote-on-failure: when-synced` does not delay a failover to a synchronised mirror, which keeps even a
+  transient queue and its messages.
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2]
 policies:
   - { name: ha, pattern: ^orders$, definition: { ha-mode: all, ha-promote-on-failure: when-synced } }
 queues:
-  - { name: orders, declare_on: rabbit1 }
+  - { name: orders, declare_on: rabbit1, durable: false }
 workloads:
   - { name: shop, publish: { routing_key: orders, via: rabbit1, messages: 10, start: 1s, confirms: true, persistent: false } }
 chaos:
@@ -16,4 +16,5 @@ chaos:
 settle: 5s
 expect:
   lost: 0
+  not_recovered: any
   timeline: [{ event: queue_promoted, node: rabbit2, before: 6s }]

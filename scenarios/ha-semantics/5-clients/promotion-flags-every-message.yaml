@@ -17,6 +17,7 @@ settle: 8s
 matrix:
   chaos.0.kill: [rabbit1, rabbit2]
 expect:
+  not_recovered: any
   duplicates: 0
   when:
     rabbit1: { messages: { redelivered: 10 } }

@@ -21,5 +21,5 @@ expect:
   accept: idle_fault
   processed: 10
   when:
-    8s: { duplicates: 10 }
+    8s: { duplicates: 10, messages: { redelivered: 10 } }
     1s: { duplicates: 0 }

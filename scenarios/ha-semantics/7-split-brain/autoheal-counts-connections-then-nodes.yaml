@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: autoheal-counts-connections-then-nodes
 description: >-
-  `autoheal` keeps the side with the most client connections, and the side with the most nodes only if they are
-  equal.
+  `autoheal` ends the split-brain and keeps the side with the most client connections, or the side with the most
+  nodes if they are equal.
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 8s
@@ -12,14 +12,16 @@ queues:
   - { name: invoices, declare_on: rabbit3 }
 workloads:
   - { name: warehouse, consume: { queue: orders, via: rabbit1 } }
-  - { name: billing, count: 2, consume: { queue: invoices, via: rabbit3 } }
+  - { name: shipping, consume: { queue: orders, via: rabbit2 } }
+  - { name: billing, count: 3, consume: { queue: invoices, via: rabbit3 } }
 chaos:
   - { at: 4s, partition: [rabbit3], for: 40s }
 settle: 25s
 matrix:
-  workloads.billing.count: [2, 1]
+  workloads.billing.count: [3, 2]
 expect:
   other_damage: any
+  ends: healthy
   when:
-    2: { timeline: [{ event: autoheal_winner, winner: rabbit3 }] }
-    1: { timeline: [{ event: autoheal_winner, winner: [rabbit1, rabbit2] }] }
+    3: { timeline: [{ event: autoheal_winner, winner: rabbit3 }] }
+    2: { timeline: [{ event: autoheal_winner, winner: [rabbit1, rabbit2] }] }

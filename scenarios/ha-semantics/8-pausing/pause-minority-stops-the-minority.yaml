@@ -24,5 +24,5 @@ expect:
   workloads: { right: { confirmed: 10 } }
   timeline:
     - { event: node_paused, node: rabbit1 }
-    - { event: node_started, node: rabbit1, before: 44s, never: true }
+    - { event: node_resumed, node: rabbit1, before: 44s, never: true }
     - { event: node_paused, node: [rabbit2, rabbit3], never: true }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: khepri-has-no-split-brain
 description: >-
-  With Khepri, only the majority can declare a queue, and the cluster heals without pausing or restarting a
-  node, whatever the strategy.
+  With Khepri, only the majority can declare a queue, and the minority catches up without pausing or restarting,
+  whatever the strategy.
 rabbitmq: "4.2"
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 8s
@@ -15,12 +15,14 @@ chaos:
   - { at: 4s, partition: [rabbit1], for: 40s }
   - { at: 20s, amqp: { queue.declare: { queue: invoices, durable: true } }, via: rabbit1 }
   - { at: 20s, amqp: { queue.declare: { queue: refunds, durable: true } }, via: rabbit2 }
-timings: { answer: 15s }    # how long these two clients wait
-settle: 20s
+  - { at: 64s, amqp: { queue.bind: { queue: refunds, exchange: amq.fanout } }, via: rabbit1 }
+timings: { answer: 15s }    # how long these clients wait
+settle: 5s
 expect:
   accept: idle_fault    # no message passes through rabbit1
   ends: healthy
   timeline:
-    - { event: amqp_reply, node: rabbit1, fails: true }
+    - { event: amqp_reply, node: rabbit1, method: queue.declare, fails: true }
     - { event: amqp_reply, node: rabbit2, code: 200 }
+    - { event: amqp_reply, node: rabbit1, method: queue.bind, code: 200 }
     - { event: node_paused, never: true }

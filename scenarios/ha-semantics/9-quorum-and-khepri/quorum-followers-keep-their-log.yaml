@@ -15,5 +15,6 @@ chaos:
   - { at: 30s, kill: rabbit1 }
 settle: 10s
 expect:
+  not_recovered: any
   lost: 0
   ends: degraded    # only rabbit1 is missing
