@@ -6,8 +6,10 @@ import { findWorkloadName } from '../analysis/result/client-names.ts';
 import type { MessageStage, StageSpan } from '../analysis/result/message-stage.ts';
 import { getOrInsert } from '../kernel/get-or-insert.ts';
 import { listHitNodes } from '../scenario/chaos/hit-nodes.ts';
+import { collectDeclarations } from '../scenario/declared.ts';
 import type { ChaosRow, Expectations, Scenario, Workload } from '../scenario/model.ts';
 import { describeRole, isIdempotent, isPublisher, isSubscriber } from '../scenario/workload-roles.ts';
+import { DEFAULT_VHOST, toResourceName } from '../world/records/resource-name.ts';
 
 /** A moment at which steps take effect, with the stages to which they could move. */
 export interface StageTarget {
@@ -58,13 +60,19 @@ const EARLY_US = 25;
 /** The stages that a fault touches, by their risk. Within a risk, faults and kinds of stage take turns. */
 function rankStages(scenario: Scenario, targets: readonly StageTarget[]) {
   const byName = new Map(scenario.workloads.map((each) => [each.name, each]));
+  const streams = new Set(
+    collectDeclarations(scenario).queues.flatMap(({ name, type }) => (type === 'stream' ? name : [])),
+  );
   const ranked = targets.flatMap((target, nthTarget) => {
     const seen = new Map<StageRisk, Map<MessageStage, number>>();
     return target.spans.flatMap((span) => {
       const workload = byName.get(span.client) ?? byName.get(findWorkloadName(span.client));
       if (workload === undefined || !target.rows.some((row) => touches(row, span, workload, scenario)))
         return [];
-      const risk = assessRisk(span, workload, target, scenario);
+      // An early ack is under way while the handler runs, so that is no stage of its own.
+      if (span.stage === 'acknowledging' && isSubscriber(workload) && workload.acksEarly) return [];
+      const isMissed = span.stage === 'delivering' && missesWhileAway(workload, streams);
+      const risk = isMissed ? 'loss' : assessRisk(span, workload, target, scenario);
       const earlier = getOrInsert(seen, risk, () => new Map<MessageStage, number>());
       const repeats = earlier.get(span.stage) ?? 0;
       // Each fault begins with another stage, so that five runs for five faults try five stages.
@@ -115,6 +123,14 @@ function assessRisk(
   if (!isResent(workload, endsProcess)) return span.stage === 'safe' ? 'none' : 'loss';
   const mayRepeat = scenario.workloads.some((each) => isSubscriber(each) && !isIdempotent(each));
   return mayRepeat && span.stage !== 'sent' ? 'duplicate' : 'none';
+}
+
+/** True for a consumer whose queue ends with its connection, or that does not store its offset in a stream. */
+function missesWhileAway(workload: Workload, streams: ReadonlySet<string>): boolean {
+  if (!isSubscriber(workload)) return false;
+  const { declare, queue, vhost = DEFAULT_VHOST, tracksOffset } = workload;
+  const isStream = streams.has(toResourceName(vhost, queue));
+  return isStream ? tracksOffset !== true : !!declare && (declare.exclusive || declare.autoDelete);
 }
 
 /** A service that waits for its confirms gets the input again, and so publishes again. */

@@ -20,6 +20,7 @@ interface Passage {
   isReplicated?: boolean;
   /** When the consumer's node acknowledged it automatically. */
   writtenUs?: number;
+  deliveredUs?: number;
 }
 
 /** No record ends the passage of a message without a confirm, so all are forgotten now and then. */
@@ -119,11 +120,21 @@ export class StageWatch {
   private watchDeliveries(): void {
     const { journal } = this;
     const open = new Map<string, Passage>();
-    journal.on(records.copyTaken, ({ timeUs, publisher, sequence, queue, node }) => {
-      if (timeUs < this.fromUs) return;
-      const passage = { client: '', queue, hosts: [journal.text(node)], sinceUs: timeUs };
-      begin(open, `${publisher} ${sequence} ${queue}`, { ...passage, stage: 'delivering' });
-    });
+    // A stream hands out messages without taking them, so their way to each reader begins when they are stored.
+    const stored = new Map<string, Passage>();
+    const byClient = new Map<string, Passage>();
+    const watchStart = (
+      type: typeof records.copyStored | typeof records.copyTaken,
+      passages: Map<string, Passage>,
+    ): void =>
+      journal.on<HeardRecord<'message queue node'>>(type, ({ timeUs, publisher, sequence, queue, node }) => {
+        const key = `${publisher} ${sequence} ${queue}`;
+        if (timeUs < this.fromUs || (passages === stored && stored.has(key))) return;
+        const hosts = [journal.text(node)];
+        begin(passages, key, { client: '', queue, hosts, sinceUs: timeUs, stage: 'delivering' });
+      });
+    watchStart(records.copyStored, stored);
+    watchStart(records.copyTaken, open);
     journal.on(autoAckedWritten, ({ timeUs, publisher, sequence, queue }) => {
       const passage = open.get(`${publisher} ${sequence} ${queue}`);
       if (passage !== undefined) passage.writtenUs = timeUs;
@@ -131,11 +142,16 @@ export class StageWatch {
     journal.on(records.delivered, ({ timeUs, publisher, sequence, queue, workload, node }) => {
       if (timeUs < this.fromUs) return;
       const key = `${publisher} ${sequence} ${queue}`;
-      // A stream hands out messages without taking them.
-      const taken = open.get(key) ?? { queue, hosts: [], sinceUs: timeUs };
-      const passage: Passage = { ...taken, client: journal.text(workload), stage: 'delivering' };
-      passage.hosts.push(journal.text(node));
-      begin(open, key, passage);
+      const taken = open.get(key) ?? stored.get(key) ?? { queue, hosts: [], sinceUs: timeUs };
+      const passage: Passage = {
+        ...taken,
+        client: journal.text(workload),
+        hosts: [...taken.hosts, journal.text(node)],
+        stage: 'delivering',
+        deliveredUs: timeUs,
+      };
+      if (open.has(key)) open.set(key, passage);
+      begin(byClient, `${key} ${workload}`, passage);
       const { sinceUs, writtenUs = sinceUs } = passage;
       // A quorum queue keeps a message until the consumer's node has passed it on, so only the last hop can lose it.
       if (writtenUs > sinceUs) {
@@ -145,10 +161,16 @@ export class StageWatch {
       this.advance(passage, timeUs, 'handling');
     });
     for (const type of [records.worked, records.acked, records.rejectSent])
-      journal.on<HeardRecord<'message queue'>>(type, ({ timeUs, publisher, sequence, queue }) => {
-        const passage = open.get(`${publisher} ${sequence} ${queue}`);
-        if (passage?.stage === 'handling') this.advance(passage, timeUs, 'acknowledging');
-      });
+      journal.on<HeardRecord<'workload message queue'>>(
+        type,
+        ({ timeUs, workload, publisher, sequence, queue }) => {
+          const passage = byClient.get(`${publisher} ${sequence} ${queue} ${workload}`);
+          if (passage?.stage === 'handling') this.advance(passage, timeUs, 'acknowledging');
+          // A handler that acknowledges early goes on after its ack.
+          else if (passage !== undefined && type === records.worked)
+            this.note(passage, 'handling', passage.deliveredUs!, timeUs);
+        },
+      );
     journal.on(records.copyFinished, ({ timeUs, publisher, sequence, queue }) => {
       const key = `${publisher} ${sequence} ${queue}`;
       const passage = open.get(key);

@@ -167,3 +167,16 @@ test("a stream's message counts as safe once a follower has it, and is then repe
   const { failed } = await check(fileWith('instants.yaml', text));
   expect(failed.map(({ stage }) => stage)).toContain('safe');
 });
+
+test('a reader without a stored offset skips a message that is on its way when its connection is reset', async () => {
+  const setup = { consume: 'prefetch: 5, reconnect: 50ms', fault: '{ at: 5.2s, reset_client: worker }' };
+  const text = writeText({ ...setup, expected: 'guarantee: at_least_once' }).replace('quorum', 'stream');
+  const { report, failed } = await check(fileWith('instants.yaml', text));
+  expect(report.runs.filter(({ verdict }) => verdict !== 'passed')).toEqual([]);
+  expect(failed.map(({ stage }) => stage)).toContain('delivering');
+});
+
+test('a consumer that acknowledges early loses its message in the handler', async () => {
+  const { failed } = await check(write({ consume: 'ack: early, prefetch: 1', fault: KILL_WORKER }));
+  expect(failed.map(({ stage }) => stage)).toContain('handling');
+});
