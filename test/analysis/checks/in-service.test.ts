@@ -123,6 +123,25 @@ test('a reader that resubscribes at the end of a stream has skipped its last mes
   expect(result.scorecard.outage.seconds).toBeCloseTo(20, -1);
 });
 
+test('a publisher whose exchange went with a restart after its traffic has that restart as its cause', () => {
+  const { result } = runText(`name: transient-exchange
+rabbitmq: "3.13"
+nodes: [mq1]
+exchanges: [{ name: events, type: fanout, durable: false }]
+queues: [{ name: jobs }]
+bindings: [{ source: events, destination: jobs }]
+workloads:
+  - { name: shop, publish: { exchange: events, rate: 1/s, stop: 5s, confirms: true } }
+  - { name: worker, consume: { queue: jobs } }
+chaos: [${RESTART}]`);
+  expect(result.answer.problems).toMatchObject([
+    {
+      kind: 'not_recovered',
+      chain: [{ kind: 'fault_began' }, { kind: 'exchange_lost' }, { kind: 'found_routeGone' }],
+    },
+  ]);
+});
+
 test('many healthy publishers do not hide a route that stays broken', () => {
   const { verdict, unrecovered } = run({
     publish: ', reconnect: never',

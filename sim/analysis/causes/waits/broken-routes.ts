@@ -64,10 +64,11 @@ function isRefusedByDesign({ stop, queue }: BrokenRoute, { reasons, getCounts }:
 }
 
 function explainBrokenRoute(
-  { sender, stop, queue, lost }: BrokenRoute,
+  { sender, stop, queue, lost, missed }: BrokenRoute,
   hit: readonly Workload[],
-  { reasons, endUs }: WaitFacts,
+  facts: WaitFacts,
 ): WaitReason | null {
+  const { reasons, endUs } = facts;
   const { history, obstacles, clients } = reasons;
   if (lost !== undefined) {
     const loss = history.records.get(lost.loss) ?? undefined;
@@ -86,7 +87,8 @@ function explainBrokenRoute(
   if (stop !== 'readers' || hit.includes(sender.workload))
     return (
       obstacles.explain({ ...lastSecond, workloads: [sender.workload], wants: 'publish' }) ??
-      citeAlarm(history, endUs)
+      citeAlarm(history, endUs) ??
+      (missed === undefined ? null : explainBrokenRoute(missed, hit, facts))
     );
   return (
     clients.findAbsence(hit[0]!, endUs)?.reason ??

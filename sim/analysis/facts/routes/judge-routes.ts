@@ -26,6 +26,8 @@ export interface BrokenRoute {
   /** The workloads or links that should process the messages, and do not. */
   readonly readers: readonly string[];
   readonly lost?: LostRoute;
+  /** For `sender`: a way that it has lost as well. If its exchange went with that, the broker closes its channel. */
+  readonly missed?: BrokenRoute;
   /** False if no message of the run ever got past that point, so that there was nothing to recover. */
   readonly hasWorked: boolean;
 }
@@ -111,8 +113,11 @@ class RouteJudge {
     // A service only publishes when it gets an input. If it gets none, the route is broken before it.
     if (!isOriginator(workload) && publishedUs < this.window.fromUs) return [];
     const hasSent = this.follows(publishedUs, troubledUs) && this.follows(readUs, publishedUs);
-    if (!hasSent)
-      return this.demands.wasDismissed(sender) ? [] : [this.stopAtSender(sender, readUs !== NEVER_US)];
+    if (!hasSent) {
+      if (this.demands.wasDismissed(sender)) return [];
+      const missed = this.listMissedQueues(sender, new Set()).find(({ lost }) => lost !== undefined);
+      return [{ ...this.stopAtSender(sender, readUs !== NEVER_US), ...(missed && { missed }) }];
+    }
     const legs = [...sender.legs];
     const current = legs.filter(([, { routedUs }]) => routedUs >= this.window.fromUs);
     const broken = [
