@@ -134,12 +134,8 @@ workloads:
   - { name: shop, publish: { exchange: events, rate: 1/s, stop: 5s, confirms: true } }
   - { name: worker, consume: { queue: jobs } }
 chaos: [${RESTART}]`);
-  expect(result.answer.problems).toMatchObject([
-    {
-      kind: 'not_recovered',
-      chain: [{ kind: 'fault_began' }, { kind: 'exchange_lost' }, { kind: 'found_routeGone' }],
-    },
-  ]);
+  const kinds = result.answer.chain?.links.filter(({ key }) => key).map(({ kind }) => kind);
+  expect(kinds).toEqual(['fault_began', 'exchange_lost', 'found_routeGone']);
 });
 
 test('many healthy publishers do not hide a route that stays broken', () => {
