@@ -9,6 +9,7 @@
 
 - rule: QQ-3
   breaks: 'commits what one member has'
+  claim: 9-quorum-and-khepri/half-is-no-majority
   file: sim/world/raft/replicating.ts
   original: 'return have * 2 > peers.length + 1 - state.learners.length;'
   replacement: 'return have > 0;'
@@ -258,8 +259,8 @@
 - rule: QQ-25
   breaks: 'drops a dead letter that would go round'
   file: sim/rabbitmq/queues/quorum/dead-letter-worker.ts
-  original: 'const queues = dropCycles(found, letter, reason);'
-  replacement: 'const queues = dropCycles(found, letter, reason); if (queues.length === 0) this.done.push(id);'
+  original: 'const queues = dropCycles(context, found, letter, reason);'
+  replacement: 'const queues = dropCycles(context, found, letter, reason); if (queues.length === 0) this.done.push(id);'
   noticed_by: { file: test/rabbitmq/queues/quorum/dead-letter-worker.scenarios.push.test.ts, test: 'a dead letter that would return to its own queue stays there' }
 
 - rule: QQ-25
@@ -396,3 +397,31 @@
   file: sim/rabbitmq/queues/quorum/fifo-client.ts
   original: "this.nextEnqueueNumber += 1; this.send(command, 'low', confirmNumber);"
   replacement: "this.nextEnqueueNumber += 1; this.send(command, 'low', 0); this.port.confirmed(this.queue, [confirmNumber]);"
+
+- rule: QQ-62
+  breaks: 'applies a policy with a key that the old release lacks'
+  file: sim/catalog/versions/old-releases/releases.ts
+  original: '[...quorum.unsupportedPolicyKeys, ...lacking]'
+  replacement: 'quorum.unsupportedPolicyKeys'
+  noticed_by: { file: test/catalog/versions/old-releases.test.ts, test: 'QQ-62: on' }
+
+- rule: QQ-62
+  breaks: 'accepts a TTL on a quorum queue of an old release'
+  file: sim/scenario/build/old-release.ts
+  original: 'Object.keys(queue.arguments)'
+  replacement: '[] as string[]'
+  noticed_by: { file: test/catalog/versions/old-releases.test.ts, test: 'QQ-62: 3.9 refuses' }
+
+- rule: QQ-62
+  breaks: 'keeps an argument that the old release does not know'
+  file: sim/scenario/checks/arguments.ts
+  original: 'if (release === undefined) return table;'
+  replacement: 'if (release !== ''3.7'') return table;'
+  noticed_by: { file: test/catalog/versions/old-releases.test.ts, test: 'QQ-62: 3.9 refuses' }
+
+- rule: QQ-22
+  breaks: 'does not flag the first redelivery'
+  claim: 9-quorum-and-khepri/quorum-redelivers-only-what-was-lost
+  file: sim/rabbitmq/queues/quorum/commands.ts
+  original: 'countReportedDeliveries(queued) > 0'
+  replacement: 'countReportedDeliveries(queued) > 1'

@@ -1,11 +1,10 @@
 /** Lists what a run has guessed or left unchecked, in the order in which its answer says so. */
 import { type RunCaveat, markAsLimits } from './run-caveat.ts';
-import { describeHealedFailures, listLuckCaveats } from './luck-caveats.ts';
+import { describeHealedFailures, describeStakes } from './luck-caveats.ts';
 import { listIgnoredSettingsCaveats, listNewFeatureCaveats, listPluginCaveats } from './ignored-settings.ts';
 import { listKnownBugCaveats, listScenarioVersionCaveats } from './version-caveats.ts';
 import { listRecoveryAssumptions, listSourceCaveats } from './library-caveats.ts';
 import type { KnownGap } from '../../analysis/notes/known-gap.ts';
-import type { Observation } from '../../world/records/observation.ts';
 import type { SettledFacts } from '../../analysis/causes/settle-facts.ts';
 import { describeUnsent } from '../words/early-end.ts';
 import { describeUnsettled } from './unsettled-caveat.ts';
@@ -52,22 +51,10 @@ export function listCaveatsOfRun(
     ...listFailingProbes(scenario),
     ...listGapCaveats(knownGaps),
     ...describeUnsent(facts.scenario.workloads, metrics.byWorkload),
-    ...listTimingCaveats(facts, observation, worst),
+    ...describeStakes({ scenario, worst, waitCauses: metrics.waitCauses, atStake: metrics.atStake }),
     ...describeHealedFailures(scenario.workloads, metrics.byWorkload),
     ...listResourceCaveats(scenario, facts.resources),
     ...listLoopCaveats(explainer.history.computedRedeliveries),
     ...markAsLimits('single messages during fast-forward', listFastForwardCaveats(facts.fastForward)),
   ];
-}
-
-function listTimingCaveats(
-  { performedScenario: scenario, metrics }: SettledFacts,
-  observation: Observation,
-  worst: ProblemSummary,
-): readonly RunCaveat[] {
-  const hasUnconfirmedDeadLetters = [...metrics.byQueue].some(
-    ([name, counts]) => counts.dead_lettered > 0 && observation.queues[name]?.type === 'classic',
-  );
-  const { waitCauses, atStake } = metrics;
-  return listLuckCaveats({ scenario, worst, waitCauses, atStake }, hasUnconfirmedDeadLetters);
 }

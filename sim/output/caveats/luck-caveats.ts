@@ -4,7 +4,6 @@ import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { MessagesAtStake } from '../../analysis/result/measured-run.ts';
 import type { MessageMetrics } from '../../analysis/result/result.ts';
 import { list, formatCounted, formatSubject, chooseVerb } from '../../text/phrases.ts';
-import { markAsLimits, type RunCaveat } from './run-caveat.ts';
 import type { MeasuredWaitCause } from '../../analysis/result/wait-cause.ts';
 import { type ProblemSummary, isLoss } from '../../analysis/result/problem-summary.ts';
 
@@ -13,15 +12,6 @@ export interface LuckFacts {
   readonly worst: ProblemSummary;
   readonly waitCauses: readonly Pick<MeasuredWaitCause, 'kind'>[];
   readonly atStake?: readonly MessagesAtStake[] | undefined;
-}
-
-/** `hasUnconfirmedDeadLetters`: a classic queue dead-lettered messages, which it does without confirms. */
-export function listLuckCaveats(facts: LuckFacts, hasUnconfirmedDeadLetters: boolean): readonly RunCaveat[] {
-  const deadLetters = mayBeLucky(facts) ? listUnconfirmedDeadLetters(facts, hasUnconfirmedDeadLetters) : [];
-  return [
-    ...describeStakes(facts),
-    ...markAsLimits('a fault while a dead letter is on its way', deadLetters),
-  ];
 }
 
 /** A run that has lost messages, or has not ended, needs no warning that it could. */
@@ -62,17 +52,4 @@ export function describeHealedFailures(
   return [
     `${formatSubject('consumer', names)} ${chooseVerb(names, 'fails', 'fail')} at random, so a redelivered message usually succeeds. If the same messages always fail, write "poison" instead of "fail".`,
   ];
-}
-
-/** No run aims a fault at a dead letter on its way. A fault of a client cannot touch one. */
-function listUnconfirmedDeadLetters(
-  { scenario }: LuckFacts,
-  hasUnconfirmedDeadLetters: boolean,
-): readonly string[] {
-  const isOfCluster = scenario.chaos.some(
-    ({ action }) => getVerb(action).kind !== 'harmless' && !('workloads' in action),
-  );
-  return isOfCluster && hasUnconfirmedDeadLetters
-    ? ['Classic queues dead-letter without confirms, so a fault can lose a dead letter on its way.']
-    : [];
 }

@@ -11,6 +11,7 @@ import type { Accounts, CopyAccount } from './accounts.ts';
 import { NO_DECISION } from './decisions.ts';
 import { hasFlag } from './flags.ts';
 import { type Progression, StateTable } from './state-table.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 
 const { S4_10, S4_15 } = rulesByName;
 
@@ -42,7 +43,8 @@ export interface SkippedRange {
   readonly client: number;
   readonly from: number;
   readonly to: number;
-  readonly decision: number;
+  /** The decision, or the moment of a resumption that no later message has followed. */
+  readonly decision: number | { readonly timeUs: number; readonly because: RecordNumber };
 }
 
 /** Compares a delivery with the earlier deliveries to the same consumer. */

@@ -29,6 +29,7 @@ import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { ConsumerStateNotifier } from '../shared/consumer-state.ts';
 import { DepthRecorder } from '../shared/depth-recorder.ts';
 import {
+  createDeliveryItem,
   estimateCommandBytes,
   type AskCheckedOut,
   type DeliveryItem,
@@ -357,7 +358,7 @@ export class QuorumMachine extends StateMachine {
     const items: DeliveryItem[] = [];
     for (let id = from; id <= to; id += 1) {
       const queued = held.get(id);
-      if (queued !== undefined) items.push({ id, queued });
+      if (queued !== undefined) items.push(createDeliveryItem(id, queued));
     }
     return items;
   }

@@ -1,6 +1,6 @@
 /** What a proof shows. The judge of all commands says whether a run has that damage; this puts a figure on it. */
 import { judgeDamage } from '../../../analysis/checks/judge-damage.ts';
-import type { RunResult } from '../../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../../analysis/result/result.ts';
 import type { ScorecardColumn } from '../../../analysis/scorecard/scorecard.ts';
 import { formatCounted, formatSeconds } from '../../../text/phrases.ts';
 
@@ -17,7 +17,7 @@ export interface Cost {
 interface CostMeasure {
   /** Null for redeliveries, which are no damage. */
   readonly columns: readonly ScorecardColumn[] | null;
-  readonly toCost: (result: RunResult) => Cost;
+  readonly toCost: (result: AnalysedResult) => Cost;
 }
 
 function count(amount: number, unit: Cost['unit'], noun: string, fate: string, plural = `${noun}s`): Cost {
@@ -37,7 +37,7 @@ function sumColumns(
   unit: Cost['unit'],
   noun: string,
 ): CostMeasure {
-  const toCost = ({ scorecard }: RunResult): Cost =>
+  const toCost = ({ scorecard }: AnalysedResult): Cost =>
     count(
       columns.reduce((sum, column) => sum + scorecard[column], 0),
       unit,
@@ -74,11 +74,11 @@ const measures = {
 
 export type TrialMeasure = keyof typeof measures;
 
-export function measureCost(measure: TrialMeasure, result: RunResult): Cost {
+export function measureCost(measure: TrialMeasure, result: AnalysedResult): Cost {
   return measures[measure].toCost(result);
 }
 
-export function showsCost(measure: TrialMeasure, result: RunResult): boolean {
+export function showsCost(measure: TrialMeasure, result: AnalysedResult): boolean {
   const { columns, toCost }: CostMeasure = measures[measure];
   const isDamaged = columns === null || judgeDamage(result, ALLOWED).some((each) => columns.includes(each));
   return isDamaged && toCost(result).amount > 0;

@@ -25,8 +25,11 @@ export const reasonsOfPublishers = {
     queue: string;
   }>({
     cites: ['', 'QQ-55'],
-    say: ({ publisher, protocols, awaited, queue }, { chooseVocabulary, nameQueue }) =>
-      `The ${chooseVocabulary(protocols).channel} of "${publisher}" was blocked until it could register with ${nameQueue(awaited, 'quorum')}, which also held up its messages for "${queue}"`,
+    say: ({ publisher, protocols, awaited, queue }, { chooseVocabulary, nameQueue }) => {
+      const blocked = `The ${chooseVocabulary(protocols).channel} of "${publisher}" was blocked until it could register with ${nameQueue(awaited, 'quorum')}`;
+      // A message that the channel has not routed yet has no queue.
+      return queue === '' ? blocked : `${blocked}, which also held up its messages for "${queue}"`;
+    },
   }),
   commandLost: defineReason<{ queue: string; protocols: ClientProtocols }>({
     cites: ['HAZ-50', 'QQ-13'],
