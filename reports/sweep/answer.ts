@@ -4,8 +4,9 @@ import type { Recommendation, SweepCell, SweepReport } from '../../sim/analysis/
 import type { DrawnConfiguration } from '../../sim/output/document/stacked-runs.ts';
 import { ROWS_MAX } from './label.ts';
 import type { LengthMap } from '../../sim/analysis/result/length-map.ts';
-import { dependsOnLength } from '../../sim/output/sweep/map-outcomes.ts';
-import { hasWinner, mapWrittenRuns, markRows, type RowMarks } from '../../sim/output/sweep/map-rows.ts';
+import { dependsOnLength } from '../../sim/analysis/sweep/map-outcomes.ts';
+import { hasWinner } from '../../sim/analysis/sweep/judge-choice.ts';
+import { mapWrittenRuns, markRows, type RowMarks } from '../../sim/output/sweep/map-rows.ts';
 
 export interface Compared {
   readonly order: readonly number[];

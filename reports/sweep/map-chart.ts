@@ -5,14 +5,8 @@ import { type Room, layOutBands, encodeColumns } from './chart-style.ts';
 import { MAP_TONES } from '../../sim/output/document/configurations.ts';
 import { colour, chooseTextColour, type ColourName } from '../page/palette.ts';
 import { nameFaultKind } from '../../sim/output/words/fault-nouns.ts';
-import {
-  classifyMapCell,
-  formatColumnHeading,
-  formatMapCell,
-  listMapOutcomes,
-  MAP_OUTCOMES,
-  type MapOutcome,
-} from '../../sim/output/sweep/map-outcomes.ts';
+import { classifyMapCell, listMapOutcomes, type MapOutcome } from '../../sim/analysis/sweep/map-outcomes.ts';
+import { formatColumnHeading, formatMapCell, MAP_OUTCOMES } from '../../sim/output/sweep/map-outcomes.ts';
 import type { RowMarks } from '../../sim/output/sweep/map-rows.ts';
 import { summariseWorst } from '../../sim/output/scorecard/scorecard-words.ts';
 

@@ -1,7 +1,7 @@
 /** One verdict for all seeds of a pair of configurations, by the judgement of a matrix. */
 import { buildSidesAnswer } from '../../output/comparison/answer-of-pair.ts';
 import type { DrawableRuns } from '../../output/sweep/endings.ts';
-import { hasWinner } from '../../output/sweep/map-rows.ts';
+import { hasWinner } from '../../analysis/sweep/judge-choice.ts';
 import type { SetAnswer } from '../../analysis/result/answer.ts';
 import { computeStatistics } from '../../analysis/sweep/statistics.ts';
 import type { ConfigurationTraits, DrawnRun, SweepCell } from '../../analysis/sweep/sweep.ts';

@@ -5,7 +5,7 @@ import { compareRuns } from '../../analysis/sweep/ranked-run.ts';
 import { recommend } from '../../analysis/sweep/recommendation.ts';
 import type { MeasuredSweep, SweepReport } from '../../analysis/sweep/sweep.ts';
 import { buildSweepAnswer, type SweepFacts } from '../../output/comparison/answer-of-sweep.ts';
-import type { MappedFacts } from '../../output/comparison/map-headline.ts';
+import type { MappedFacts } from '../../analysis/sweep/judge-choice.ts';
 import { lacksRuns, type Objection } from '../../output/comparison/objections.ts';
 import type { SeedSet } from './seed-set.ts';
 

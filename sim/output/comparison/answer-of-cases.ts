@@ -5,7 +5,7 @@ import type { Recommendation, SweepCell, SweepReport } from '../../analysis/swee
 import { formatCounted, formatNumber, list } from '../../text/phrases.ts';
 import type { SetConclusion } from './answer-of-sweep.ts';
 import { adviseChoice, labelWinners, stateChoice } from './choice-words.ts';
-import { isConclusive, type RankedCells } from './judge-choice.ts';
+import { isConclusive, type RankedCells } from '../../analysis/sweep/judge-choice.ts';
 import { nameCase, nameWithinCase } from './case-names.ts';
 
 export interface JudgedCase {

@@ -13,8 +13,8 @@ import {
 } from '../sweep/recommendation-words.ts';
 import { nameFaultKind } from '../words/fault-nouns.ts';
 import { describeCircumstances, nameWithinCase } from './case-names.ts';
-import { hasDrawback, isConclusive, type RankedCells } from './judge-choice.ts';
-import { describeMapChoice, describeMapLead, listUnrankedCaveats, needsMap } from './map-headline.ts';
+import { hasDrawback, isConclusive, type RankedCells, needsMap } from '../../analysis/sweep/judge-choice.ts';
+import { describeMapChoice, describeMapLead, listUnrankedCaveats } from './map-headline.ts';
 
 /** The sentences name the case once, and not again with each configuration. */
 export function stateChoice(

@@ -1,5 +1,5 @@
 /** The sentences with which a map answers a matrix. Whatever they compare has met the same faults. */
-import type { LengthCell, LengthMap, LengthRow } from '../../analysis/result/length-map.ts';
+import type { LengthMap, LengthRow } from '../../analysis/result/length-map.ts';
 import type { SweepCell, SweepReport, Recommendation } from '../../analysis/sweep/sweep.ts';
 import {
   compareCells,
@@ -9,50 +9,30 @@ import {
   selectEligible,
 } from '../../analysis/sweep/measures.ts';
 import { describeLead, listNames } from '../sweep/recommendation-words.ts';
-import { hasWinner } from '../sweep/map-rows.ts';
+import {
+  findCommonLoss,
+  hasWinner,
+  listBetterAsWritten,
+  type MappedFacts,
+} from '../../analysis/sweep/judge-choice.ts';
 import {
   classifyMapCell,
   dependsOnLength,
   type MapOutcome,
-  describeMapRisk,
-  describeMapRow,
   rankMapOutcome,
-  describeMapLengths,
   listMapOutcomes,
   selectRanked,
   isCleanRow,
   isWorseRow,
   findOwnOutcome,
   findWorstMap,
-  formatMapCell,
   listPlacedMaps,
-} from '../sweep/map-outcomes.ts';
+} from '../../analysis/sweep/map-outcomes.ts';
+import { describeMapRisk, describeMapRow, describeMapLengths, formatMapCell } from '../sweep/map-outcomes.ts';
 import { describeFaultLengths, formatLengths } from '../scorecard/scorecard-words.ts';
 import { nameFaultKind, nameOneFault } from '../words/fault-nouns.ts';
 import { list, listFew } from '../../text/phrases.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
-
-export interface MappedFacts {
-  readonly map: LengthMap;
-  /** The configurations with the figures by which they were ranked. */
-  readonly contenders: readonly SweepCell[];
-  readonly ranksByLightTraffic?: boolean | undefined;
-  /** True if each contender has its worst figures of the placements that overturned a choice. */
-  readonly ranksByPlacement?: boolean | undefined;
-  /** For columns with light traffic: the same cells with the written traffic. */
-  readonly heavyCells?: readonly HeavyCell[];
-  /** True if the length at which the fault ends as it is detected could not be tried. */
-  readonly hasUnmappedRace?: boolean;
-  /** True if only the written fault ran with the written traffic. */
-  readonly isTrafficTooHeavy?: boolean;
-}
-
-interface HeavyCell {
-  readonly row: number;
-  readonly column: number;
-  /** Null if none of its runs could be made. */
-  readonly cell: Pick<LengthCell, 'scorecard'> | null;
-}
 
 /** Why the configuration at `winner` beats that at `loser`. `cells` have the figures as written. */
 export function describeMapLead(
@@ -100,30 +80,20 @@ export function explainChangedChoice(report: SweepReport): string {
     : `${intro} undo the lead of ${row.name}: ${describeMapRow(worst, row)}.`;
 }
 
+const COMMON_LOSSES = { lost: 'lose messages', lost_or_partitioned: 'lose messages or stay partitioned' };
+
 /** The one sentence that sums up a map. */
 export function describeMapChoice(map: LengthMap, choice: Recommendation): string {
   const worst = findWorstMap(map, choice.cell);
   const best = worst.rows[choice.cell]!;
-  const loss = describeCommonLoss(map, choice);
+  const common = findCommonLoss(map, choice);
+  const loss = common && COMMON_LOSSES[common];
   if (choice.losers.length === 0)
     return `No configuration is clearly better${loss ? `, and each can ${loss}` : ` in ${describeMapLengths(selectRanked(map))}`}.`;
   const traffic = map.columns[0]!.hasLightTraffic ? ', with light traffic' : '';
   if (isCleanRow(best))
     return `Use ${best.name}: nothing was lost or stuck in ${describeMapLengths(map)}${traffic}.`;
   return `Use ${best.name}, but ${loss ? `every configuration can ${loss}` : describeMapRisk(worst, best)}.`;
-}
-
-/** True if "Use X." or "No difference" alone would hide something that the map shows. */
-export function needsMap(map: LengthMap, choice: Recommendation): boolean {
-  return describeCommonLoss(map, choice) !== null || dependsOnLength(map) || map.placements !== undefined;
-}
-
-/** Null unless the best one loses messages, and each other one does too, or has its loss ahead in a partition. */
-function describeCommonLoss(map: LengthMap, { cell, compared }: Recommendation): string | null {
-  const findWorst = (nth: number) => listMapOutcomes([findWorstMap(map, nth).rows[nth]!])[0]!;
-  const lossless = compared.filter((nth) => rankMapOutcome(findWorst(nth)) > rankMapOutcome('lost'));
-  if (lossless.includes(cell) || lossless.some((nth) => findWorst(nth) !== 'partitioned')) return null;
-  return lossless.length > 0 ? 'lose messages or stay partitioned' : 'lose messages';
 }
 
 const OBJECTIONS = {
@@ -144,7 +114,7 @@ export function explainPassedOver(
     if (eligible.includes(rival)) return findMovedRace(rival, contenders[cell]!);
     if (countUnfinishedRuns(rival) > 0) return 'unfinished';
     // No objection is made if the headline already says that every configuration risks a loss.
-    return describeCommonLoss(map, choice) === null ? 'partitioned' : null;
+    return findCommonLoss(map, choice) === null ? 'partitioned' : null;
   };
   const own = selectRanked(map).rows[cell]!;
   // A row that avoids a lesser outcome does not look better if it has a worse one at more lengths.
@@ -177,17 +147,6 @@ export function listPlacementCaveats({ placements = [], rows: written }: LengthM
   return findings.length === 0
     ? []
     : [`The answer depends on where the fault and the clients are: ${list(findings)}.`];
-}
-
-/** The rivals that did better in the written fault, which is not ranked but may alone reach a TTL. */
-export function listBetterAsWritten(
-  map: LengthMap,
-  { cell, compared }: Recommendation,
-): readonly LengthRow[] {
-  const written = map.columns.findIndex(({ isWritten }) => isWritten);
-  const own = { ...map.rows[cell]!, cells: [map.rows[cell]!.cells[written] ?? null] };
-  if (!isWorseRow(own, selectRanked(map).rows[cell]!)) return [];
-  return compared.map((nth) => map.rows[nth]!).filter((row) => isWorseRow(own, row));
 }
 
 export function listUnrankedCaveats(map: LengthMap, choice: Recommendation): readonly string[] {

@@ -4,8 +4,9 @@ import { countRunsWith, countUnfinishedRuns } from '../../analysis/sweep/measure
 import { listOwnCriticalFindings } from '../../analysis/sweep/risk-order.ts';
 import type { Recommendation, SweepCell } from '../../analysis/sweep/sweep.ts';
 import { formatCounted, list, listFew } from '../../text/phrases.ts';
-import { dependsOnLength } from '../sweep/map-outcomes.ts';
-import { hasWinner } from '../sweep/map-rows.ts';
+import { dependsOnLength } from '../../analysis/sweep/map-outcomes.ts';
+import { hasWinner, bringsRisk, isConclusive, type RankedCells } from '../../analysis/sweep/judge-choice.ts';
+import { listMapCaveats, listPlacementCaveats, listUnrankedCaveats } from './map-headline.ts';
 import {
   listRemovalCaveats,
   listRiskCaveats,
@@ -13,8 +14,6 @@ import {
   quoteIfNeeded,
 } from '../sweep/recommendation-words.ts';
 import { nameFaultKind } from '../words/fault-nouns.ts';
-import { bringsRisk, isConclusive, type RankedCells } from './judge-choice.ts';
-import { listMapCaveats, listPlacementCaveats, listUnrankedCaveats } from './map-headline.ts';
 import { describeMissingRuns, lacksRuns, type Objection } from './objections.ts';
 
 export interface CaveatFacts extends RankedCells {

@@ -4,7 +4,8 @@ import type { LengthMap } from '../../analysis/result/length-map.ts';
 import { capitalise, formatNumber } from '../../text/phrases.ts';
 import { listMeasureRows, type MeasureRow } from './measures.ts';
 import { buildScorecardTable } from '../scorecard/scorecard-table.ts';
-import { describeMapRisk, findMeasure, listMapOutcomes, listPlacedMaps } from '../sweep/map-outcomes.ts';
+import { describeMapRisk, findMeasure } from '../sweep/map-outcomes.ts';
+import { listMapOutcomes, listPlacedMaps } from '../../analysis/sweep/map-outcomes.ts';
 
 /** The user's run as written and with the change; undefined without a tested change. */
 export function findComparison(advice: Advice | null): AnswerTable | undefined {

@@ -3,7 +3,7 @@ import type { SetAnswer } from '../../analysis/result/answer.ts';
 import { describeTable } from './tried-changes.ts';
 import { type Blocks, countRest } from './blocks.ts';
 import type { TextTone } from './document.ts';
-import type { MapOutcome } from '../sweep/map-outcomes.ts';
+import type { MapOutcome } from '../../analysis/sweep/map-outcomes.ts';
 
 /** The terminal shows this many configurations. The page has all. */
 export const CONFIGURATIONS_MAX = 24;

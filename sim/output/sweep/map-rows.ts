@@ -1,6 +1,6 @@
 /** Sums up the runs of one configuration as a row of a map, and as a contender for the recommendation. */
 import type { LengthMap, LengthRow, LengthColumn, RunOfMap } from '../../analysis/result/length-map.ts';
-import type { Recommendation, SweepCell, SweepReport, Exposure } from '../../analysis/sweep/sweep.ts';
+import type { SweepCell, SweepReport, Exposure } from '../../analysis/sweep/sweep.ts';
 import type { RankedRun } from '../../analysis/sweep/ranked-run.ts';
 import { compareSeverity, seriousColumns } from '../../analysis/scorecard/run-order.ts';
 import { describePreference } from './recommendation-words.ts';
@@ -8,6 +8,7 @@ import { EXPOSURES, weighStake } from '../../analysis/sweep/measures.ts';
 import { computeStatistics } from '../../analysis/sweep/statistics.ts';
 import { pickLongerOutage } from '../../analysis/result/key-metrics.ts';
 import { mergeScorecards, hasProblem, type ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
+import { hasWinner } from '../../analysis/sweep/judge-choice.ts';
 
 /** The seeds of one configuration with one length. */
 export interface LengthSample {
@@ -102,11 +103,6 @@ export function pickWorstPlacement(a: SweepCell, b: SweepCell): SweepCell {
 
 /** For each row of a map, the word before its name. */
 export type RowMarks = readonly ('best' | 'prefer' | 'tied' | undefined)[];
-
-/** One configuration ranks above another. The answer may still be inconclusive. */
-export function hasWinner({ losers, evaders }: Recommendation): boolean {
-  return losers.length > 0 && evaders.length === 0;
-}
 
 /** True if the runs are too few for any choice, or do not show that their winner is better. */
 export function isInconclusive(sweep: SweepReport): boolean {

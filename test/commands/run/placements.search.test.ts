@@ -6,7 +6,7 @@ import { getDefaultHost } from '../../../sim/runner/host.ts';
 import { runScenarios } from '../../../sim/commands/run/run.ts';
 import { SetRunner } from '../../../sim/commands/run/run-sets.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
-import { isCleanRow } from '../../../sim/output/sweep/map-outcomes.ts';
+import { isCleanRow } from '../../../sim/analysis/sweep/map-outcomes.ts';
 import { listHitNodes } from '../../../sim/scenario/chaos/hit-nodes.ts';
 import { simulate } from '../../simulation.ts';
 

@@ -23,13 +23,15 @@ import { nameFaultKind } from '../../../output/words/fault-nouns.ts';
 import {
   classifyMapCell,
   dependsOnLength,
+  findWorstColumn,
+  isCleanRow,
+} from '../../../analysis/sweep/map-outcomes.ts';
+import {
   describeMapLengths,
   describeMapMethod,
-  findWorstColumn,
   formatColumnHeading,
   formatMapCell,
   formatMapLegend,
-  isCleanRow,
   nameMapRun,
 } from '../../../output/sweep/map-outcomes.ts';
 import { formatLengths } from '../../../output/scorecard/scorecard-words.ts';

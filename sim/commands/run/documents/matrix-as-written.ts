@@ -11,7 +11,9 @@ import {
   type JudgedCase,
 } from '../../../output/comparison/answer-of-cases.ts';
 import { nameWithinCase } from '../../../output/comparison/case-names.ts';
-import { classifyMapCell, MAP_OUTCOMES } from '../../../output/sweep/map-outcomes.ts';
+import { classifyMapCell } from '../../../analysis/sweep/map-outcomes.ts';
+import { MAP_OUTCOMES } from '../../../output/sweep/map-outcomes.ts';
+import { isConclusive } from '../../../analysis/sweep/judge-choice.ts';
 import { describeFurtherLead } from '../../../output/sweep/recommendation-words.ts';
 import { formatColumn } from '../../../output/scorecard/scorecard-words.ts';
 import { formatWorstOutcome } from '../../../output/sweep/endings.ts';
@@ -37,7 +39,6 @@ import {
   tabulateConfigurations,
 } from '../../../output/document/configurations.ts';
 import { describeStackedRuns, explainStackedRuns } from '../../../output/document/stacked-runs.ts';
-import { isConclusive } from '../../../output/comparison/judge-choice.ts';
 
 /** A table with more figures in a row does not fit 80 columns beside the names. */
 const FIGURES_MAX = 4;

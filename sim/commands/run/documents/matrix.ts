@@ -1,15 +1,12 @@
 /** The first screen of a matrix: the answer as written, the map of other lengths, the conclusion and the fix. */
 import { findOnlyChoice } from '../../../../reports/sweep/answer.ts';
 import { describeCircumstances } from '../../../output/comparison/case-names.ts';
-import { explainChangedChoice, needsMap } from '../../../output/comparison/map-headline.ts';
+import { explainChangedChoice } from '../../../output/comparison/map-headline.ts';
+import { needsMap } from '../../../analysis/sweep/judge-choice.ts';
+import { classifyMapCell, dependsOnLength, isCleanRow } from '../../../analysis/sweep/map-outcomes.ts';
+import { MAP_OUTCOMES } from '../../../output/sweep/map-outcomes.ts';
 import { concludeMatrix, judgeCases } from '../../../output/comparison/answer-of-cases.ts';
 import { listChoiceLines } from '../../../output/comparison/choice-words.ts';
-import {
-  classifyMapCell,
-  dependsOnLength,
-  isCleanRow,
-  MAP_OUTCOMES,
-} from '../../../output/sweep/map-outcomes.ts';
 import type { SweepReport } from '../../../analysis/sweep/sweep.ts';
 import { mergeScorecards } from '../../../analysis/scorecard/scorecard.ts';
 import { listAssumedLines } from '../../../output/words/assumed.ts';

@@ -18,20 +18,23 @@ import { labelConfigurations } from '../set-names.ts';
 import {
   buildMapRow,
   describeWrittenWorst,
-  hasWinner,
   type LengthSample,
   toMapContender,
 } from '../../../output/sweep/map-rows.ts';
 import {
+  hasWinner,
+  isConclusive,
+  type RankedCells,
+  type MappedFacts,
+} from '../../../analysis/sweep/judge-choice.ts';
+import {
   classifyMapCell,
   findWorstColumn,
   isCleanRow,
-  nameMapRun,
   rankMapOutcome,
-} from '../../../output/sweep/map-outcomes.ts';
+} from '../../../analysis/sweep/map-outcomes.ts';
+import { nameMapRun } from '../../../output/sweep/map-outcomes.ts';
 import { recommend } from '../../../analysis/sweep/recommendation.ts';
-import { isConclusive, type RankedCells } from '../../../output/comparison/judge-choice.ts';
-import type { MappedFacts } from '../../../output/comparison/map-headline.ts';
 import { lacksOtherLengths } from '../missing-runs.ts';
 import type { SweepFindings } from '../sweep-report.ts';
 import { weighFix } from './weigh-fix.ts';

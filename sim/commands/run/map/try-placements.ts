@@ -17,7 +17,7 @@ import {
   pickWorstPlacement,
   toMapContender,
 } from '../../../output/sweep/map-rows.ts';
-import { isWorseRow } from '../../../output/sweep/map-outcomes.ts';
+import { isWorseRow } from '../../../analysis/sweep/map-outcomes.ts';
 
 /** The runs of all configurations in one placement. */
 export interface SampledMap {

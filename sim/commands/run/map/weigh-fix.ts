@@ -1,7 +1,7 @@
 /** Weighs the choice of a matrix against the fix for it, so that the answer advises one value for each setting. */
 import type { Advice } from '../../../analysis/result/answer.ts';
 import { tryIfValid } from '../../../fixes/edits/change.ts';
-import { hasDrawback, isConclusive, type RankedCells } from '../../../output/comparison/judge-choice.ts';
+import { hasDrawback, isConclusive, type RankedCells } from '../../../analysis/sweep/judge-choice.ts';
 import type { Objection } from '../../../output/comparison/objections.ts';
 import { formatCellValues } from '../../../runner/plan.ts';
 import type { Scenario } from '../../../scenario/model.ts';
