@@ -14,6 +14,7 @@ import {
 import { listMeasureRows, type MeasureRow } from '../../output/document/measures.ts';
 import type { ReportedAnswer } from './report.ts';
 import { columnHeadings } from '../../output/scorecard/scorecard-table.ts';
+import { roundOutage } from './same-figure.ts';
 
 type StoredAdvice = Pick<ReportedAnswer, 'do_this' | 'advice' | 'advice_kind'>;
 
@@ -54,10 +55,12 @@ function formatGridAdvice(advice: Advice): string {
 }
 
 /** Negative if the figure falls. */
-function findSign({ cells }: MeasureRow): number {
+function findSign({ column, cells }: MeasureRow): number {
   const [before, after] = [cells[0]!, cells.at(-1)!];
-  if (before.text === after.text) return 0;
-  return (after.value ?? Infinity) < (before.value ?? Infinity) ? -1 : 1;
+  const [was, is] = [before.value ?? Infinity, after.value ?? Infinity];
+  const isSame = column === 'outage' ? roundOutage(was) === roundOutage(is) : was === is;
+  if (before.isZero === after.isZero && (before.isZero || isSame)) return 0;
+  return is < was ? -1 : 1;
 }
 
 function listFailedMeasures(advice: Advice, failed: readonly ScorecardColumn[]): readonly MeasureRow[] {

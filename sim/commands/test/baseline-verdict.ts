@@ -28,6 +28,7 @@ import { GRAVE_COLUMNS, listProblemCosts, OTHER_TRAFFIC_NOISE, type ProblemRuns 
 import type { ServiceMatches } from './service-matches.ts';
 import { identifyProblem } from './stored-problems.ts';
 import { formatScorecardCell, nameAmount } from '../../output/scorecard/scorecard-table.ts';
+import { haveSameFigure } from './same-figure.ts';
 
 export interface SetupComparison {
   /** What got worse in the flows, and under the faults of `survives`. */
@@ -83,7 +84,7 @@ export function compareWithBaseline(
       growsWithTraffic(column, trend === 'better' ? pairs.map(([old, run]) => [run, old]) : pairs);
     const isOfClients = trend === 'worse' && growsWithClients(column, after, setup, problems);
     const change = isOfTraffic || isOfClients || (column === 'parked' && isOfPoison) ? 'noise' : trend;
-    if (change === 'noise' && was.text === is.text) return [];
+    if (change === 'noise' && haveSameFigure(before, after, column)) return [];
     return [{ column, change, was: was.value, is: is.value, text: formatChange(column, before, after) }];
   });
   // A fault that is gone needs no count of the remaining ones.

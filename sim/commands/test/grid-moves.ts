@@ -11,6 +11,7 @@ import type { BaselineEntry } from './baseline-file.ts';
 import type { CaseReport, GridMove, Resilience, SurvivalReport } from './report.ts';
 import { readScorecard } from './stored-scorecard.ts';
 import { formatScorecardCell, nameColumn } from '../../output/scorecard/scorecard-table.ts';
+import { haveSameFigure } from './same-figure.ts';
 
 type StoredCells = NonNullable<BaselineEntry['cells']>;
 
@@ -44,7 +45,7 @@ export function listComparableGrids(before: Resilience, survival: SurvivalReport
     }));
 }
 
-/** Serious damage first, and then the largest moves. An outage has moved if the grid prints another figure. */
+/** Serious damage first, and then the largest moves. */
 export function listGridMoves(
   { cells, resilience }: BaselineEntry,
   { survival }: CaseReport,
@@ -92,8 +93,8 @@ function pairCells(stored: StoredCells, survival: SurvivalReport): readonly Comp
 
 function listMoves({ name, cells, before, after }: ComparedPart): readonly GridMove[] {
   return scorecardColumns.flatMap((column) => {
+    if (haveSameFigure([before], [after], column)) return [];
     const [was, is] = [formatScorecardCell([before], column), formatScorecardCell([after], column)];
-    if (was.text === is.text) return [];
     const read = (cell: (typeof cells)[number]): number =>
       toAmount(formatScorecardCell([readScorecard(cell)], column).value);
     const { fault: kind, node, replay } = cells.reduce((a, b) => (read(b) > read(a) ? b : a));
