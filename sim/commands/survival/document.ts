@@ -32,12 +32,12 @@ export const addedFaultNames: Readonly<Record<AddedFaultKind, string>> = {
 /** Returns the query with which a page opens a cell. */
 type CellQuery = (cell: CellOutcome) => string;
 
-/** Nodes, zones and proxies each have a table. */
-export function describeGrid(cells: readonly CellOutcome[], toQuery?: CellQuery): Blocks {
+/** Nodes, zones and proxies each have a table. `seeds` is the number of runs behind the figures of a cell. */
+export function describeGrid(cells: readonly CellOutcome[], seeds: number, toQuery?: CellQuery): Blocks {
   const tables = [...groupBy(cells, ({ kind }) => findFaultScope(kind)).values()].map((own) =>
     tabulateCells(own, toQuery),
   );
-  return [tables, listLegend(cells).map((text) => paragraph([tint('muted', text)]))];
+  return [tables, listLegend(cells, seeds).map((text) => paragraph([tint('muted', text)]))];
 }
 
 /** A row for each kind of fault, and a column for each node and for the faults that have none. */
@@ -76,7 +76,7 @@ function tabulateCells(cells: readonly CellOutcome[], toQuery?: CellQuery): Bloc
   return { ...table(columns, rows), isMatrix: true };
 }
 
-function listLegend(cells: readonly CellOutcome[]): readonly string[] {
+function listLegend(cells: readonly CellOutcome[], seeds: number): readonly string[] {
   const reasons = cells
     .filter(({ state }) => state === 'accepted')
     .flatMap(({ acceptedHazards: names }): readonly string[] =>
@@ -86,6 +86,7 @@ function listLegend(cells: readonly CellOutcome[]): readonly string[] {
   return [
     reasons.length > 0 && `~ accepted: ${[...new Set(reasons)].join(', ')}`,
     cells.some(showsShare) && '(n/m): failed with n of m seeds',
+    seeds > 1 && cells.length > 0 && `Each figure is the worst of ${formatCounted(seeds, 'seed')}.`,
   ].filter((text) => text !== false);
 }
 

@@ -12,7 +12,7 @@ import {
 } from '../../output/document/blocks.ts';
 import { announceRisks, abridgeRisks, formatFaultId } from '../survival/index.ts';
 import type { BaselineEntry } from './baseline-file.ts';
-import type { CaseReport, TestFinding } from './report.ts';
+import { type CaseReport, listAddedRuns, type TestFinding } from './report.ts';
 import { formatChangedSetting, listChangedSettings } from './settings.ts';
 
 /** More would push the damage off the first screen. */
@@ -77,6 +77,23 @@ export function listFurtherFindings({
   return findings.filter(
     ({ kind, subject }) => kind !== 'moved' && !opening.some((risk) => risk.subject === subject),
   );
+}
+
+/** A finding of the run that "Why" explains, or else the first. */
+export function findLeadingFinding(report: CaseReport): TestFinding | undefined {
+  const findings = listFurtherFindings(report);
+  return findings.find((finding) => isOfExplainedRun(finding, report)) ?? findings[0];
+}
+
+/** The summary is that of a cell, or else of the first run that failed. Added runs come after the seeds. */
+function isOfExplainedRun({ seed, replay }: TestFinding, report: CaseReport): boolean {
+  const { story: summary, runs } = report;
+  if (summary === null) return false;
+  if (summary.replay !== undefined) return replay === summary.replay;
+  const added = runs.some(({ verdict }) => verdict === 'failed')
+    ? undefined
+    : listAddedRuns(report).find(({ verdict }) => verdict === 'failed');
+  return added === undefined ? seed === summary.seed : replay === added.replay;
 }
 
 /** For reporters that have no blocks. */

@@ -20,10 +20,12 @@ export function describeOpenableGrid(report: CaseReport, plan: PlannedSet): Open
     const cell = survival.cells[nth]!;
     const { files: _files, ...source } = redactCell(scenario);
     const seed = cell.shown_run?.seed ?? plan.firstSeed;
+    const verdict = formatCellVerdict(readCellOutcome(cell));
+    const { seeds_per_cell: seeds = report.seeds.count } = survival;
     return {
       fault: formatFaultId(added),
       title: `When ${added.fault.words}`,
-      verdict: formatCellVerdict(readCellOutcome(cell)),
+      verdict: seeds > 1 ? `${verdict}, the worst of ${seeds} seeds. This run is seed ${seed}.` : verdict,
       rerun: cell.replay,
       opened: isPlayable(plan) ? toExperiment(plan.file, source, seed) : null,
     };

@@ -33,7 +33,7 @@ import type { Document, Inline, TableColumn, TableRow, TextSpan } from '../../ou
 import { formatFaultId } from '../survival/index.ts';
 import { describeVerdict } from './baseline-verdict.ts';
 import { describeFix, describeProblem, listDeviations } from './document.ts';
-import type { CaseReport, FileReport, RunMetrics, TestFinding, TestReport } from './report.ts';
+import type { CaseReport, FileReport, RunMetrics, TestReport } from './report.ts';
 import { ACCEPTED_MARK, tabulateChecks } from './suite-checks.ts';
 import { describeSurvival } from './survival-report.ts';
 import { readScorecard } from './stored-scorecard.ts';
@@ -53,7 +53,12 @@ import {
 } from './wording.ts';
 import { describeAssumed } from '../../output/document/assumed.ts';
 import { collectAssumed } from '../../output/words/assumed.ts';
-import { describeMoves, describeOpening, listFurtherFindings } from './failure-opening.ts';
+import {
+  describeMoves,
+  describeOpening,
+  findLeadingFinding,
+  listFurtherFindings,
+} from './failure-opening.ts';
 import { formatGridMove } from './grid-moves.ts';
 import { describeObsolete, nameObsolete } from './obsolete-entries.ts';
 import { formatScorecardCell, listShownColumns, nameColumn } from '../../output/scorecard/scorecard-table.ts';
@@ -289,12 +294,6 @@ function listCells(runs: readonly SuiteRun[], columns: readonly ScorecardColumn[
       return [text, ' ', isRequired(runs, each) ? tint('muted', 'expected') : tint('unsure', 'accepted')];
     return mark === 'lost' ? [{ ...strong(text), tone: 'lost' }] : [value === 0 ? tint('muted', text) : text];
   });
-}
-
-/** The finding of the explained cell, or else the first. */
-function findLeadingFinding(report: CaseReport): TestFinding | undefined {
-  const findings = listFurtherFindings(report);
-  return findings.find(({ replay }) => replay === report.story?.replay) ?? findings[0];
 }
 
 /** What a case failed on: an expectation that did not hold, or else its baseline. */

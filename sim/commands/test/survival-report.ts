@@ -186,8 +186,15 @@ export function readCellState({ state, verdict }: SurvivalReport['cells'][number
   return state ?? (verdict === 'unknown' ? 'not_applied' : verdict);
 }
 
-export function describeSurvival({ survival }: CaseReport, toQuery?: (cell: CellOutcome) => string): Blocks {
-  return describeGrid((survival?.cells ?? []).map(readCellOutcome), toQuery);
+export function describeSurvival(
+  { survival, seeds }: CaseReport,
+  toQuery?: (cell: CellOutcome) => string,
+): Blocks {
+  return describeGrid(
+    (survival?.cells ?? []).map(readCellOutcome),
+    survival?.seeds_per_cell ?? seeds.count,
+    toQuery,
+  );
 }
 
 function storeFailedService({

@@ -51,14 +51,21 @@ export function describeVerification(
   const failures = omitRepetitions(listFailures(set)).map((failure) =>
     announceFailure(failure, hasLines ? file : null),
   );
-  const risks = set.seeds.survival?.leadingRisks ?? [];
+  const { survival } = set.seeds;
+  const risks = survival?.leadingRisks ?? [];
   const { result } = pipe === '' ? run : describeRun(run, { omittedFile: scenario.source.file });
   const { do_this: advice } = result.answer;
   return [
     paragraph(summarize(set)),
     keepFirst(others.map(paragraph), LINES_MAX),
     group(announceRisks(risks.map((risk) => (pipe === '' ? risk : { ...risk, location: null })))),
-    group(describeGrid((set.seeds.survival?.cells ?? []).map(({ outcome }) => outcome))),
+    group(
+      survival &&
+        describeGrid(
+          survival.cells.map(({ outcome }) => outcome),
+          survival.plan.seeds,
+        ),
+    ),
     group(
       keepFirst(failures, LINES_MAX),
       describeAcceptingLines(sets.map(({ seeds }) => seeds)),

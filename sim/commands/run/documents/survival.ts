@@ -46,7 +46,10 @@ export function describeSurvival(
       ],
     },
     announceRisks(risks),
-    describeGrid(survival.cells.map(({ outcome }) => outcome)),
+    describeGrid(
+      survival.cells.map(({ outcome }) => outcome),
+      survival.plan.seeds,
+    ),
     (isUndamaged || states.includes('accepted')) && paragraph(`It ${formatSurvived(states)}.`),
     keepFirst(
       failures.map((each) => announceFailure(each, plan.file, each.sentence)),
