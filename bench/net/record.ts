@@ -2,7 +2,6 @@
 import { rulesHook } from '../../sim/app/shared/rules-hook.ts';
 import { simulate } from '../../sim/runner/simulate.ts';
 import { runFeature } from '../../sim/runner/runner.ts';
-import { checkBlame } from '../../sim/commands/run/check-blame.ts';
 import { addFix } from '../../sim/commands/run/with-fix.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import type { Journal } from '../../sim/kernel/journal.ts';
@@ -35,7 +34,7 @@ export async function recordCase(each: NetCase): Promise<RunRecord> {
 function advise(file: string, scenario: Scenario, run: ScenarioRun): Promise<ScenarioRun> {
   return runFeature(
     async function* (session) {
-      return addFix(yield* checkBlame(scenario, run), { file, scenario }, session);
+      return yield* addFix(run, { file, scenario }, session);
     },
     { ...rulesHook, jobs: 1 },
   );

@@ -3,8 +3,8 @@ import type { Scenario } from '../scenario/model.ts';
 import type { SimulateOptions } from '../engine/scenario-run.ts';
 import { simulate } from '../runner/simulate.ts';
 import { type Pausing, finishWork } from '../fixes/trials/perform-steps.ts';
-import type { ScenarioRun } from '../output/scenario-run.ts';
-import { describeRun } from '../output/describe-run.ts';
+import type { NarratedRun, ScenarioRun } from '../output/scenario-run.ts';
+import { describeRun, type SearchOutcome } from '../output/describe-run.ts';
 import { type FixFinderOptions, findFixInSteps } from '../fixes/find-fix.ts';
 import { describeFix } from '../output/advice/describe-fix.ts';
 import { focusDiagnosis } from '../analysis/diagnosis/focus-diagnosis.ts';
@@ -32,6 +32,16 @@ export function* addRemediesInSteps(
   run: ScenarioRun,
   options: RemedyOptions = {},
 ): Pausing<ScenarioRun> {
+  const search = yield* searchInSteps(scenario, run, options);
+  return Object.keys(search).length === 0 ? run : describeRun(run, { search });
+}
+
+/** Returns what the search adds to the answer of the run. */
+export function* searchInSteps(
+  scenario: Scenario,
+  run: NarratedRun,
+  options: RemedyOptions = {},
+): Pausing<SearchOutcome> {
   const { runScenario = simulate, onRecovery } = options;
   const fix = yield* findFixInSteps(
     scenario,
@@ -42,13 +52,12 @@ export function* addRemediesInSteps(
       onRecovery: onRecovery && ((plan) => onRecovery(describeRecoveryPlan(plan))),
     },
   );
-  const search = fix ? describeFix(fix) : {};
-  return Object.keys(search).length === 0 ? run : describeRun(run, { search });
+  return fix ? describeFix(fix) : {};
 }
 
 /** The fix for the run of one cell is for what has failed that cell, which need not be the run's worst problem. */
-function focusOnCell(run: ScenarioRun): ScenarioRun {
-  const failure = run.findings?.cell?.failure;
+function focusOnCell(run: NarratedRun): NarratedRun {
+  const failure = run.basis?.findings.cell?.failure;
   if (failure === undefined) return run;
   return { ...run, result: { ...run.result, diagnosis: focusDiagnosis(run.result.diagnosis, failure) } };
 }

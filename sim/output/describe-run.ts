@@ -1,6 +1,7 @@
 /**
  * Builds the answer of a run from its diagnosis, its narration and what further runs have found. Nothing changes an
- * answer afterwards. To show one early, as the terminal does during the search for a fix, describe what is known so far.
+ * answer afterwards, and no answer is built from another: each starts from the run's `basis`. To show one early, as the
+ * terminal does during the search for a fix, describe what is known so far.
  */
 import { type CellFocus, focusOnFailure } from './single-run/focus-answer.ts';
 import type { MeasuredWaitCause, WaitCause } from '../analysis/result/wait-cause.ts';
@@ -11,7 +12,7 @@ import type { Blame } from '../analysis/diagnosis/assign-blame.ts';
 import type { Narration } from './single-run/narration.ts';
 import type { QueueRisks } from '../analysis/result/queue-risks.ts';
 import type { AnalysedResult, RunResult } from '../analysis/result/result.ts';
-import { addFailureCauses } from './words/main-cause.ts';
+import type { StatedVerdict } from '../analysis/checks/stated-verdict.ts';
 import { formatWhy } from './words/why-lines.ts';
 import { joinSentences } from './clauses/describe-shortage.ts';
 import { list } from '../text/phrases.ts';
@@ -20,10 +21,14 @@ import { omitFile } from './single-run/without-file.ts';
 
 /** What a command has found out about a run after its end. */
 export interface FurtherFindings {
+  /** The verdict by the rules of the command, in place of the run's own. */
+  readonly rejudged?: StatedVerdict;
   /** What reruns without single faults have shown. */
   readonly blame?: Blame | null;
   /** What the search for a fix has found, and what it has seen in its other runs. */
   readonly search?: SearchOutcome;
+  /** For one of several seeds: the other runs of all, in place of those of its own search. */
+  readonly variations?: RunAnswer['variations'];
   /** Settings outside their recommended range, which this run was too short or too light to feel. */
   readonly settingRisks?: readonly { readonly title: string; readonly message: string }[];
   readonly queueRisks?: QueueRisks;
@@ -47,27 +52,49 @@ export type SearchOutcome = Partial<
   Pick<RunAnswer, 'do_this' | 'why' | 'variations' | 'claims' | 'worse_run'>
 >;
 
-/** `further` adds to what the run was last described with. */
+/** `further` adds to the findings that the run has. The order in which they arrive makes no difference. */
 export function describeRun<Run extends NarratedRun>(
   run: Run,
   further: FurtherFindings = {},
 ): Run & ScenarioRun {
-  const { blame, ...others } = further;
-  const findings = { ...run.findings, ...others };
-  const known = blame ? applyBlame(run.result, blame) : run.result;
-  const answer = buildRunAnswer(known, run.narration, findings);
-  const hasImpliedChecks = run.judgement.checked.some(({ impliedBy }) => impliedBy);
-  const result: RunResult = {
-    ...known,
-    answer,
-    failures: hasImpliedChecks ? addFailureCauses(known.failures, answer) : known.failures,
-    ...(findings.queueRisks && { queue_risks: findings.queueRisks }),
-  };
-  const { buildReport, judgement } = run;
+  const { result: known, judgement, basis } = applyFindings(run, further);
+  const answer = buildRunAnswer(known, run.narration, basis.findings);
+  const result: RunResult = { ...known, answer };
+  const { buildReport } = run;
   const report: ScenarioRun['report'] = buildReport
     ? (...options) => buildReport({ result, judgement }, ...options)
     : null;
-  return { ...run, findings, result, verdictSentence: answer.sentence, report };
+  return { ...run, basis, result, judgement, verdictSentence: answer.sentence, report };
+}
+
+/** The run as its findings have corrected it, without an answer. Further searches start from this. */
+export function applyFindings(
+  run: NarratedRun,
+  further: FurtherFindings = {},
+): NarratedRun & Pick<ScenarioRun, 'basis'> {
+  const { result: narrated, judgement: written } = run.basis ?? run;
+  const findings = { ...run.basis?.findings, ...further };
+  const { blame, rejudged, queueRisks } = findings;
+  const { judgement = written, ...verdict } = rejudged ?? {};
+  const result = {
+    ...(blame ? applyBlame(narrated, blame) : narrated),
+    ...verdict,
+    ...(queueRisks && { queue_risks: queueRisks }),
+  };
+  return { ...run, result, judgement, basis: { result: narrated, judgement: written, findings } };
+}
+
+/** The verdict from which a command starts if it judges the run again. */
+export function getStatedVerdict({ basis }: ScenarioRun): StatedVerdict {
+  const { verdict, failures, failure_keys, expectations } = basis.result;
+  return (
+    basis.findings.rejudged ?? { verdict, failures, failure_keys, expectations, judgement: basis.judgement }
+  );
+}
+
+/** For a run that is kept. The means to make its report would keep its whole history in memory. */
+export function dropReport(run: ScenarioRun): ScenarioRun {
+  return { ...run, report: null, buildReport: undefined, reportFixed: undefined, reportRecovered: undefined };
 }
 
 /** Blame only changes the fault of a wait cause, so each keeps its sentences. */
@@ -86,7 +113,7 @@ export function buildRunAnswer(
   findings: FurtherFindings = {},
 ): RunAnswer {
   const { gravity, lead, chain: found, hazard, rule, problems, faults } = diagnosis;
-  const { search, cell, gridAdvice, omittedFile, realClients = [] } = findings;
+  const { search, variations, cell, gridAdvice, omittedFile, realClients = [] } = findings;
   const chain = found && fillInChain(texts, found);
   const cause = (chain && formatWhy(chain)) || why.withoutChain;
   const reasons = why.shortage === undefined ? cause : joinSentences(why.shortage, cause);
@@ -109,6 +136,7 @@ export function buildRunAnswer(
     ...(cell?.failure ? focusOnFailure(explanation, cell.failure) : explanation),
     do_this: advice,
     ...search,
+    ...(variations && { variations }),
     ...(gridAdvice !== undefined && { do_this: gridAdvice }),
   };
   return {

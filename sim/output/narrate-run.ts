@@ -33,6 +33,8 @@ import { listServiceEffects } from './single-run/service-effects.ts';
 import { listStepCaveats } from './caveats/step-caveats.ts';
 import { summariseNote } from './notes/note-texts.ts';
 import { describeVerdict } from './checks/describe-verdict.ts';
+import { addFailureCauses } from './words/main-cause.ts';
+import { fillInDiagnosis } from './single-run/fill-in-texts.ts';
 
 /** The last two are null unless a report was asked for. */
 interface NarratorListeners {
@@ -83,8 +85,12 @@ function* narrateRun(
   const notes = verdict.notes.map((note, nth) =>
     summariseNote(note, run.result.notes[nth]!.is_reason, release),
   );
-  const result = { ...measured, notes };
   const narration = narrateAnswer(traced, collectAnswerFacts(finished, notes));
+  const needsCauses = measured.failures.length > 0 && judgement.checked.some(({ impliedBy }) => impliedBy);
+  const failures = needsCauses
+    ? addFailureCauses(measured.failures, fillInDiagnosis(narration.texts, measured.diagnosis))
+    : measured.failures;
+  const result = { ...measured, notes, failures };
   const { causes, problems } = detachProblems(
     { causes: facts.causes, problems: traced.problems },
     describeCause,

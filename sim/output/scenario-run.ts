@@ -9,12 +9,17 @@ import type { RecordedProblem } from '../analysis/problems/problem.ts';
 import type { RunResult } from '../analysis/result/result.ts';
 import type { SetupCoverage } from '../analysis/result/flows.ts';
 
+/** All that an answer is built from: the run as it was narrated, which never changes, and every finding so far. */
+export interface AnswerBasis extends Pick<NarratedRun, 'result' | 'judgement'> {
+  readonly findings: FurtherFindings;
+}
+
 /** A run before its answer is built. */
 export interface NarratedRun extends AnalysedRun {
   readonly result: Omit<RunResult, 'answer'>;
   readonly narration: Narration;
-  /** What the run was last described with. */
-  readonly findings?: FurtherFindings;
+  /** Absent until the run has findings or an answer. */
+  readonly basis?: AnswerBasis;
   /** Causes, the worst first, one sentence each; empty if nothing went wrong. */
   readonly causeSentences: readonly string[];
   readonly causes: readonly DescribedCause[];
@@ -39,6 +44,7 @@ export type ReportOptions = [replayCommand: string, onProgress?: (timeUs: number
 
 export interface ScenarioRun extends NarratedRun {
   readonly result: RunResult;
+  readonly basis: AnswerBasis;
   readonly verdictSentence: string;
   /** Makes the report; null if the run was made without `forReport`. */
   readonly report: ((...options: ReportOptions) => RunReport) | null;

@@ -133,7 +133,9 @@ function cell(
     verdict: losing > 0 ? 'failed' : 'passed',
     worst: losing > 0 ? { kind: 'lost', confirmed: true } : { kind: 'none' },
     setFailures:
-      losing > 4 ? [{ line: 9, expected: `${text}sometimes`, observed: `${text}0 of 8 seeds` }] : [],
+      losing > 4
+        ? [{ key: 'sometimes', line: 9, expected: `${text}sometimes`, observed: `${text}0 of 8 seeds` }]
+        : [],
     outcomes: [share('failed', losing), share('lost', losing), share('duplicates', 0)],
     figures: [
       spread(

@@ -17,10 +17,13 @@ export interface FailedColumn {
   readonly takesClientsDown: boolean;
 }
 
+/** Without a failure, the diagnosis stays as it is. */
 export function focusDiagnosis<Text, Explained extends ExplainedProblems<Text>>(
   ofRun: Explained & ExplainedProblems<Text>,
-  { column, isBeyondExpect, cause, takesClientsDown }: FailedColumn,
+  failure: FailedColumn | undefined,
 ): Explained {
+  if (failure === undefined) return ofRun;
+  const { column, isBeyondExpect, cause, takesClientsDown } = failure;
   const focused = leadWithColumn<Text, Explained>(ofRun, column);
   if (!isBeyondExpect || !takesClientsDown) return focused;
   const { chain: _chain, ...withoutChain } = focused;

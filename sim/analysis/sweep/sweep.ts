@@ -13,9 +13,10 @@ import type { RunLanes } from '../result/lanes.ts';
 import type { Scorecard, TriedVariation, LongestOutage } from '../result/measured-run.ts';
 import type { WorkDone } from '../result/work-done.ts';
 import type { Interval } from './intervals.ts';
-import type { ExpectationCounts, Failure, Scalar, Verdict } from '../result/result.ts';
+import type { ExpectationCounts, Scalar, Verdict } from '../result/result.ts';
 import type { StoredVocabulary } from '../result/dialects.ts';
 import type { ProblemSummary } from '../result/problem-summary.ts';
+import type { KeyedFailure } from '../checks/stated-verdict.ts';
 
 /** Outcomes that a run may show. One run can show several of them. `partitioned` and `stalled` mean: at its end. */
 export type SweepOutcome =
@@ -149,7 +150,7 @@ export interface SweepCell extends RunStatistics, ConfigurationTraits {
   /** The verdict on all runs together; `unknown` only if none failed. */
   readonly verdict: Verdict;
   /** Failed expectations that only a set of seeds can answer. */
-  readonly setFailures: readonly Failure[];
+  readonly setFailures: readonly KeyedFailure[];
   /** The expectations that failed in single runs. Absent if there are none. */
   readonly runFailures?: readonly CountedFailure[];
   readonly figures: readonly MetricSpread[];
@@ -170,7 +171,7 @@ export interface SweepCell extends RunStatistics, ConfigurationTraits {
 }
 
 /** A failure as the first run showed it, with the number of runs that have it. */
-export interface CountedFailure extends Failure {
+export interface CountedFailure extends KeyedFailure {
   readonly runs: number;
 }
 

@@ -5,6 +5,7 @@ import { writeResult } from '../../output/document/json/write-result.ts';
 import { renderHtmlReport } from '../../runner/html-report.ts';
 import type { RunOutcomes } from '../../engine/scenario-run.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
+import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 
 export interface LibraryRun {
   /** What `watership run --json` prints. */
@@ -17,7 +18,9 @@ export interface LibraryRun {
   /** The key events, at most fifteen. */
   readonly story: readonly { readonly timeUs: number; readonly sentence: string }[];
   /** Each expectation with its observed value. */
-  readonly judgement: ScenarioRun['judgement'];
+  readonly judgement: Omit<ScenarioRun['judgement'], 'checked'> & {
+    readonly checked: readonly Omit<CheckedExpectation, 'key'>[];
+  };
   /** The data for `renderReport`; null without `forReport`. */
   readonly report: object | null;
 }
@@ -26,7 +29,9 @@ export interface LibraryRun {
 const internalRuns = new WeakMap<JsonResult, ScenarioRun>();
 
 export function toLibraryRun(run: ScenarioRun, outcomes: RunOutcomes, hasDetails = false): LibraryRun {
-  const { verdictSentence, causeSentences, story, judgement, report } = run;
+  const { verdictSentence, causeSentences, story, report } = run;
+  const checked = run.judgement.checked.map(({ key: _key, ...check }) => check);
+  const judgement = { ...run.judgement, checked };
   const result = writeResult(run.result, hasDetails);
   internalRuns.set(result, run);
   return { result, outcomes, verdictSentence, causeSentences, story, judgement, report };

@@ -10,7 +10,7 @@ import { listSurvivalFailures, type SeedSet } from './seed-set.ts';
 import { type PlannedSet, planRuns } from '../../runner/plan.ts';
 import { planFault } from './plan-fault.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
-import { describeRun } from '../../output/describe-run.ts';
+import { describeRun, getStatedVerdict } from '../../output/describe-run.ts';
 
 /** `--fault`. Throws UsageError if a scenario has no such fault. */
 export function planAddedFault(
@@ -80,19 +80,20 @@ export async function showSurvival(
             },
           ),
         };
-  const checks = failures.map(({ line, expected, observed }) => ({
-    key: expected,
+  const checks = failures.map(({ line, expected, observed }, nth) => ({
+    key: `survives ${nth}`,
     line,
     path: [],
     expected,
     observed,
     held: false,
   }));
+  const own = getStatedVerdict(run);
   // The expectations of a cell are derived, and have no line in the file.
-  const checked = [...(worst === null ? run.judgement.checked : []), ...checks];
+  const checked = [...(worst === null ? own.judgement.checked : []), ...checks];
   const failed = checked.filter(({ held }) => !held).length;
   const expectations = { held: checked.length - failed, failed, undecided: 0 };
-  const verdict = run.result.verdict === 'passed' ? 'failed' : run.result.verdict;
-  const result = { ...run.result, verdict, expectations };
-  return { ...place, run: describeRun({ ...run, result, judgement: { ...run.judgement, checked } }) };
+  const verdict = own.verdict === 'passed' ? 'failed' : own.verdict;
+  const rejudged = { ...own, verdict, expectations, judgement: { ...own.judgement, checked } };
+  return { ...place, run: describeRun(run, { rejudged }) };
 }

@@ -6,17 +6,10 @@ import type { Scenario } from '../../scenario/model.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import type { Blame } from '../../analysis/diagnosis/assign-blame.ts';
 import type { RunDiagnosis } from '../../analysis/result/diagnosis.ts';
-import { describeRun } from '../../output/describe-run.ts';
 import { compareSummaries } from '../../analysis/result/problem-summary.ts';
 
-/** Returns the run as it is described with its blame. */
-export async function* checkBlame(scenario: Scenario, run: ScenarioRun): AsyncFeature<ScenarioRun> {
-  const blame = yield* findBlame(scenario, run);
-  return blame === null ? run : describeRun(run, { blame });
-}
-
 /** A large run is spared its reruns if its representatives need the same faults. */
-async function* findBlame(scenario: Scenario, run: ScenarioRun): AsyncFeature<Blame | null> {
+export async function* findBlame(scenario: Scenario, run: ScenarioRun): AsyncFeature<Blame | null> {
   const { diagnosis, headline, seed, causes, disruptions, wait_causes: waitCauses } = run.result;
   const { chain } = diagnosis;
   const blamed = listBlamedSteps(scenario, diagnosis);

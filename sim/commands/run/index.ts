@@ -1,5 +1,4 @@
 /** What other features may import: sets of seeded runs. */
-export { checkBlame } from './check-blame.ts';
 export {
   announceFailure,
   describeAcceptingLines,

@@ -1,16 +1,21 @@
 /** What earlier commands have computed for a scenario and a seed: the run, and the run with its fix. */
 import type { AnswerCache } from '../../runner/answer-cache.ts';
-import { ENGINE } from '../../runner/engine-key.ts';
 import type { PlannedSet } from '../../runner/plan.ts';
 import type { Session } from '../../runner/runner.ts';
 import type { MadeTrials } from '../../fixes/trials/trials.ts';
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import type { SearchGoalName } from '../../fixes/search/goals.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
-import { describeRun } from '../../output/describe-run.ts';
+import { dropReport, type FurtherFindings } from '../../output/describe-run.ts';
 
 /** How far a run has been worked out: as simulated, with its blame confirmed, or with its fix. */
 export type AnswerStage = 'simulated' | 'blamed' | 'fixed';
+
+/** A run, and what a command has found out about it so far. Its answer does not have these findings yet. */
+export interface InvestigatedRun {
+  readonly run: ScenarioRun;
+  readonly findings: FurtherFindings;
+}
 
 type AnsweredSet = Pick<PlannedSet, 'file' | 'scenario'>;
 
@@ -24,27 +29,18 @@ export class KnownAnswers {
   ) {}
 
   /** The run has no `report`. Null if it is not known. */
-  recall(stage: AnswerStage, subject: AnsweredSet, seed: number): ScenarioRun | null {
+  recall(stage: AnswerStage, subject: AnsweredSet, seed: number): InvestigatedRun | null {
     const known = this.selectCache(subject)?.read(this.createKey(stage, subject, seed));
-    return (known as ScenarioRun | undefined) ?? null;
+    return (known as InvestigatedRun | undefined) ?? null;
   }
 
-  /** Returns the run. One that a limit, Ctrl-C or an internal error may have cut short is not kept. */
-  keep(stage: AnswerStage, subject: AnsweredSet, run: ScenarioRun): ScenarioRun {
+  /** A run that a limit, Ctrl-C or an internal error may have cut short is not kept. */
+  keep(stage: AnswerStage, subject: AnsweredSet, { run, findings }: InvestigatedRun): void {
     const { verdict, seed } = run.result;
-    if (verdict === 'unknown' || this.isDisturbed) return run;
+    if (verdict === 'unknown' || this.isDisturbed) return;
     // What is left out here can only exist in the process that made the run.
-    const data = {
-      ...run,
-      report: null,
-      buildReport: undefined,
-      reportFixed: undefined,
-      reportRecovered: undefined,
-      history: undefined,
-      resourceSeries: undefined,
-    };
-    this.selectCache(subject)?.write(this.createKey(stage, subject, seed), data);
-    return run;
+    const data = { ...dropReport(run), history: undefined, resourceSeries: undefined };
+    this.selectCache(subject)?.write(this.createKey(stage, subject, seed), { run: data, findings });
   }
 
   /** The runs behind a fix, so that a later command only has to add those for hardening. */
@@ -62,14 +58,6 @@ export class KnownAnswers {
     return this.session.signal.aborted || this.session.brokenRuns.length > 0;
   }
 
-  /** The run with its known fix, ready for a report if it was before. Null if no fix is known. */
-  async recallFix(subject: AnsweredSet, run: ScenarioRun): Promise<ScenarioRun | null> {
-    const known = this.recall('fixed', subject, run.result.seed);
-    if (known === null || run.report === null) return known;
-    const { offerFixedRun } = await import('./fixed-run.ts');
-    return offerFixedRun(subject.scenario, restoreRun(run, known), await this.session[ENGINE].load());
-  }
-
   /** A scenario holds its text, its overrides and the texts of its imports. Answers quote the name of its file. */
   private createKey(stage: AnswerStage | 'trials', { file, scenario }: AnsweredSet, seed: number): unknown {
     return [stage, file, scenario, seed, stage === 'fixed' && this.goal];
@@ -79,9 +67,4 @@ export class KnownAnswers {
   private selectCache({ scenario }: AnsweredSet): AnswerCache | null {
     return Object.keys(listHandlerModules(scenario)).length === 0 ? this.cache : null;
   }
-}
-
-/** Gives a run that was made again, for its report or its trace, what an earlier command had found out about it. */
-export function restoreRun(run: ScenarioRun, { result, findings }: ScenarioRun): ScenarioRun {
-  return describeRun({ ...run, result }, findings);
 }

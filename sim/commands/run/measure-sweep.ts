@@ -97,7 +97,7 @@ function buildCell(
     drawn,
     drawnCommand: drawn && replay(set, drawn.seed),
     worstCommand: replay(set, statistics.worstRun?.seed ?? plan.firstSeed),
-    setFailures: set.setFailures(),
+    setFailures: set.keyedSetFailures(),
     ...(set.runFailures.size > 0 && { runFailures: [...set.runFailures.values()] }),
     outcomes: [...statistics.outcomes, ...ofDeliveries],
     figures: setMetrics.flatMap((metric) => computeSpread(set, metric)),

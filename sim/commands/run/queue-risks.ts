@@ -4,11 +4,12 @@ import type { QueueRisks } from '../../analysis/result/queue-risks.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { applyAdvice } from './apply-advice.ts';
 import { type RiskFinder, surveyQueues } from '../../runs/setup-risks.ts';
-import type { ScenarioRun } from '../../output/scenario-run.ts';
+import type { NarratedRun } from '../../output/scenario-run.ts';
 
-export function findQueueRisks(run: ScenarioRun, scenario: Scenario, findRisks: RiskFinder): QueueRisks {
-  const { answer, by_queue: byQueue } = run.result;
-  const set = answer.do_this?.set ?? [];
+/** The advice is that of the run's search for a fix, if it has had one. */
+export function findQueueRisks(run: NarratedRun, scenario: Scenario, findRisks: RiskFinder): QueueRisks {
+  const { by_queue: byQueue } = run.result;
+  const set = (run.basis?.findings.search?.do_this ?? run.narration.advice)?.set ?? [];
   const written = surveyQueues(findRisks(scenario));
   const affected = countOutcomesByQueue(run.result);
   return {

@@ -5,7 +5,6 @@ import type { AsyncFeature } from '../../runner/rounds.ts';
 import { type FeatureOptions, runFeature } from '../../runner/runner.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { addFix } from './with-fix.ts';
-import { checkBlame } from './check-blame.ts';
 import type { FixSearchOptions } from '../../fixes/search-request.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 
@@ -30,6 +29,6 @@ export function repeatForReport(
     };
     const run = plan.rejudge?.(runs[0]!) ?? runs[0]!;
     invariant(run.result.trace_hash === hash, 'a second run of the same seed diverged from the first');
-    return remedies ? addFix(yield* checkBlame(plan.scenario, run), plan, session, { effort, goal }) : run;
+    return remedies ? yield* addFix(run, plan, session, { effort, goal }) : run;
   }, options);
 }

@@ -11,14 +11,14 @@ import { type AsyncFeature, runEach } from '../../runner/rounds.ts';
 import type { BrokenRun, Session } from '../../runner/runner.ts';
 import type { BrokenTrial } from './trial-command.ts';
 import type { ScenarioError } from '../../scenario/problem.ts';
-import { type KnownAnswers, restoreRun } from './known-answers.ts';
+import type { InvestigatedRun, KnownAnswers } from './known-answers.ts';
 import type { RunPlan, RunRequest } from './plan.ts';
 import type { SeedSet } from './seed-set.ts';
-import { addFix } from './with-fix.ts';
+import { searchForFix } from './with-fix.ts';
 import { WorstRuns } from './worst-runs.ts';
-import { checkBlame } from './check-blame.ts';
+import { findBlame } from './check-blame.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
-import { describeRun } from '../../output/describe-run.ts';
+import { applyFindings, describeRun, type FurtherFindings } from '../../output/describe-run.ts';
 import { describeWrittenFault } from '../../runs/fault-lengths.ts';
 import { listSettingRisks } from './setting-risks.ts';
 
@@ -77,14 +77,14 @@ export class SetRunner {
     const { onInterrupted } = this.listener;
     const isSingle = plan.total === 1;
     /** The only run, which is held back until its fix and its queues at risk are known. */
-    const held: { set: SeedSet; run: ScenarioRun }[] = [];
+    const held: { readonly set: SeedSet; readonly run: ScenarioRun; findings: FurtherFindings }[] = [];
     const total = plan.sets.reduce((sum, { size }) => sum + size, 0);
     session.announce({ total, status: () => `${this.failed} failed` });
     const stage = remedies ? 'blamed' : 'simulated';
     const only = isSingle ? plan.sets[0] : undefined;
     const known = only ? answers.recall(stage, only.plan, only.plan.firstSeed) : null;
     // A report and a trace need more of a run than the cache has.
-    if (only && known && !forReport && !onTraceLine) held.push({ set: only, run: known });
+    if (only && known && !forReport && !onTraceLine) held.push({ set: only, ...known });
     try {
       yield* runEach(listJobs(held.length === 0 ? plan.sets : []), {
         observed: isSingle
@@ -102,24 +102,25 @@ export class SetRunner {
         onOutcome: (outcome, { set }) => {
           if (outcome.kind !== 'ended') return this.add(outcome, set);
           const run = set.plan.rejudge?.(outcome.run) ?? outcome.run;
-          if (isSingle) held.push({ set, run: dropHistory(run) });
+          if (isSingle) held.push({ set, run: dropHistory(run), findings: known?.findings ?? {} });
           else this.add({ ...outcome, run }, set);
         },
       });
       for (const each of held) {
-        if (known !== null) each.run = restoreRun(each.run, known);
-        else {
-          if (remedies) each.run = yield* checkBlame(each.set.plan.scenario, each.run);
-          answers.keep(stage, each.set.plan, each.run);
+        const { set, run } = each;
+        const note = (found: FurtherFindings): void => void (each.findings = { ...each.findings, ...found });
+        if (known === null) {
+          if (remedies) note({ blame: yield* findBlame(set.plan.scenario, run) });
+          answers.keep(stage, set.plan, each);
         }
-        const settingRisks = await listSettingRisks(each.run, each.set.plan.scenario, this.session);
-        each.run = describeRun(each.run, { settingRisks });
-        if (remedies) each.run = await this.fixed(each.run, each.set);
-        each.run = await this.surveyQueues(each.run, each.set);
+        note({ settingRisks: await listSettingRisks(run, set.plan.scenario, session) });
+        if (remedies) note(await this.findFix(each, set));
+        note(await this.surveyQueues(each, set));
       }
     } finally {
       // If the search is cancelled, the run is still reported, without a fix.
-      for (const { set, run } of held) this.add({ kind: 'ended', run }, set);
+      for (const { set, run, findings } of held)
+        this.add({ kind: 'ended', run: describeRun(run, findings) }, set);
     }
     if (remedies && !isSingle) yield* this.fixWorstSeed();
   }
@@ -160,48 +161,59 @@ export class SetRunner {
     this.shown = set;
   }
 
-  private async fixed(run: ScenarioRun, set: SeedSet): Promise<ScenarioRun> {
+  private async findFix(found: InvestigatedRun, set: SeedSet): Promise<FurtherFindings> {
     const { listener, answers } = this;
-    if (listener.showsFix?.(set, run.result.verdict) === false) return run;
-    const known = await answers.recallFix(set.plan, run);
-    await listener.onSearchForFix?.(set, run, known !== null);
-    return known ?? this.tryToExtend(run, set, () => this.searchFix(run, set.plan));
-  }
-
-  private async searchFix(run: ScenarioRun, plan: SeedSet['plan']): Promise<ScenarioRun> {
-    const { goal } = this.answers;
-    const madeTrials = this.answers.recallTrials(plan, run.result.seed);
-    const fixed = await addFix(run, plan, this.session, {
-      goal,
-      madeTrials,
-      onRecovery: (recovery) => this.listener.onRecovery?.(recovery, run),
-      onBrokenTrial: (trial) => void (this.brokenTrial = trial),
-    });
-    if (goal !== 'hardening') this.answers.keepTrials(plan, run.result.seed, madeTrials);
-    return this.answers.keep('fixed', plan, fixed);
-  }
-
-  private async surveyQueues(run: ScenarioRun, set: SeedSet): Promise<ScenarioRun> {
-    const { loadRules, interruptibly } = this.session;
-    const { scenario } = set.plan;
-    const isShown = !this.plan.isSweep && this.listener.showsFix?.(set, run.result.verdict) !== false;
-    if (!isShown || !loadRules || scenario.topology.queues.length < SURVEYED_QUEUES_MIN) return run;
-    const [findRisks, { findQueueRisks }] = await Promise.all([loadRules(), import('./queue-risks.ts')]);
-    return this.tryToExtend(run, set, async () =>
-      interruptibly(() => describeRun(run, { queueRisks: findQueueRisks(run, scenario, findRisks) })),
+    const { verdict, seed } = found.run.result;
+    if (listener.showsFix?.(set, verdict) === false) return {};
+    const known = answers.recall('fixed', set.plan, seed);
+    const early = describeRun(found.run, found.findings);
+    await listener.onSearchForFix?.(set, early, known !== null);
+    if (known !== null) return { search: known.findings.search };
+    return this.tryToFind(seed, set, () =>
+      this.searchFix(found, set.plan, (recovery) => listener.onRecovery?.(recovery, early)),
     );
   }
 
-  /** After an internal error, the run is reported as it is. */
-  private async tryToExtend(
-    run: ScenarioRun,
+  private async searchFix(
+    { run, findings }: InvestigatedRun,
+    plan: SeedSet['plan'],
+    onRecovery?: (plan: RecoveryPlan) => void,
+  ): Promise<FurtherFindings> {
+    const { goal } = this.answers;
+    const madeTrials = this.answers.recallTrials(plan, run.result.seed);
+    const search = await searchForFix(applyFindings(run, findings), plan, this.session, {
+      goal,
+      madeTrials,
+      onRecovery,
+      onBrokenTrial: (trial) => void (this.brokenTrial = trial),
+    });
+    if (goal !== 'hardening') this.answers.keepTrials(plan, run.result.seed, madeTrials);
+    this.answers.keep('fixed', plan, { run, findings: { ...findings, search } });
+    return { search };
+  }
+
+  private async surveyQueues({ run, findings }: InvestigatedRun, set: SeedSet): Promise<FurtherFindings> {
+    const { loadRules, interruptibly } = this.session;
+    const { scenario } = set.plan;
+    const isShown = !this.plan.isSweep && this.listener.showsFix?.(set, run.result.verdict) !== false;
+    if (!isShown || !loadRules || scenario.topology.queues.length < SURVEYED_QUEUES_MIN) return {};
+    const [findRisks, { findQueueRisks }] = await Promise.all([loadRules(), import('./queue-risks.ts')]);
+    return this.tryToFind(run.result.seed, set, async () =>
+      interruptibly(() => ({
+        queueRisks: findQueueRisks(applyFindings(run, findings), scenario, findRisks),
+      })),
+    );
+  }
+
+  /** After an internal error, the run is reported without these findings. */
+  private async tryToFind(
+    seed: number,
     set: SeedSet,
-    extend: () => Promise<ScenarioRun>,
-  ): Promise<ScenarioRun> {
+    find: () => Promise<FurtherFindings>,
+  ): Promise<FurtherFindings> {
     const { listener, session } = this;
-    const { seed } = run.result;
     try {
-      return await extend();
+      return await find();
     } catch (error) {
       session.signal.throwIfAborted();
       const { brokenTrial: trial } = this;
@@ -213,7 +225,7 @@ export class SetRunner {
       const broken = { error, rerun, text: set.plan.scenario.source.text };
       this.brokenSearches.push(broken);
       listener.onBroken?.(broken);
-      return run;
+      return {};
     }
   }
 
@@ -233,13 +245,15 @@ export class SetRunner {
   }: Pick<SeedSet, 'plan' | 'worstSeed'>): AsyncFeature<RunAnswer | null> {
     if (seed === null) return null;
     const known = this.answers.recall('fixed', plan, seed);
-    if (known !== null) return known.result.answer;
+    if (known !== null) return describeRun(known.run, known.findings).result.answer;
     const onProgress = this.session.trackProgress('Testing fixes', plan.scenario, seed);
-    const run = await this.session[ENGINE]
+    const ended = await this.session[ENGINE]
       .simulateInSlices(plan.scenario, { seed, onProgress })
       .then(dropHistory);
-    const confirmed = yield* checkBlame(plan.scenario, plan.rejudge?.(run) ?? run);
-    return (await this.searchFix(confirmed, plan)).result.answer;
+    const run = plan.rejudge?.(ended) ?? ended;
+    const blame = yield* findBlame(plan.scenario, run);
+    const { search } = await this.searchFix({ run, findings: { blame } }, plan);
+    return describeRun(run, { blame, search }).result.answer;
   }
 }
 

@@ -34,6 +34,7 @@ import { refuseOversized } from '../../engine/oversized.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { describeRun } from '../../output/describe-run.ts';
 import { compareSummaries } from '../../analysis/result/problem-summary.ts';
+import { ENGINE } from '../../runner/engine-key.ts';
 
 /** One scenario, or one cell of its matrix, over all its seeds. */
 export interface ConfigurationResult {
@@ -168,7 +169,7 @@ export function runScenarios(
 /** The page of one of several seeds has the other runs of all, as the terminal has. */
 function showVariations(run: ScenarioRun, sweep: SweepReport | null): ScenarioRun {
   const { variations } = sweep ?? {};
-  return variations ? describeRun(run, { search: { ...run.findings?.search, variations } }) : run;
+  return variations ? describeRun(run, { variations }) : run;
 }
 
 /** The page of a run. If the run was too long to keep the steps of its messages, this repeats it. */
@@ -240,7 +241,7 @@ function getShownRun(
   { rerun, sets }: RunPlan,
   { shown }: SetRunner,
   remedies: boolean,
-  { loadRules }: Session,
+  { loadRules, [ENGINE]: engine }: Session,
   answers: KnownAnswers,
 ): InternalRunsResult['internal']['shown'] {
   if (shown === null) return null;
@@ -259,22 +260,27 @@ function getShownRun(
   const [set, result] = isWorse
     ? [worst, { seed: other.seed, trace_hash: worst.worstTraceHash }]
     : [shown, first.result];
-  let loaded = isWorse || first.report === null ? undefined : first;
   const repeat = async (options?: FeatureOptions): Promise<ScenarioRun> => {
-    const isKnown = remedies && answers.recall('fixed', set.plan, result.seed) !== null;
+    const known = remedies ? answers.recall('fixed', set.plan, result.seed) : null;
     const run = await repeatForReport(set.plan, result, {
       loadRules,
       ...options,
       goal: answers.goal,
-      remedies: remedies && !isKnown,
+      remedies: remedies && known === null,
     });
-    return (isKnown ? await answers.recallFix(set.plan, run) : null) ?? run;
+    // A single run that is repeated for its page has the same queues at risk.
+    return describeRun(run, { ...known?.findings, queueRisks: first.result.queue_risks });
   };
+  const load = async (options?: FeatureOptions): Promise<ScenarioRun> => {
+    const run = isWorse || first.report === null ? await repeat(options) : first;
+    if (run.basis.findings.search === undefined) return run;
+    const { offerFixedRun } = await import('./fixed-run.ts');
+    return offerFixedRun(set.plan.scenario, run, await engine.load());
+  };
+  let loaded: ScenarioRun | undefined;
   return {
     scenario: set.plan.scenario,
     command: rerun(set, result.seed),
-    // A single run that is repeated for its page has the same queues at risk.
-    load: async (options) =>
-      (loaded ??= describeRun(await repeat(options), { queueRisks: first.result.queue_risks })),
+    load: async (options) => (loaded ??= await load(options)),
   };
 }

@@ -15,6 +15,7 @@ import { type CheckedRunSummary, summariseChecks } from '../../output/checks/acc
 import { getCheckVerdict } from '../../analysis/result/check-verdict.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { findWorstSummary, type ProblemSummary } from '../../analysis/result/problem-summary.ts';
+import { type KeyedFailure, listKeyedFailures, locateFailure } from '../../analysis/checks/stated-verdict.ts';
 
 /** Number of failing seeds that are listed with their failures. The rest are only counted. */
 const failingSeedsListed = 5;
@@ -24,6 +25,8 @@ export interface FailingSeed {
   readonly verdict: Verdict;
   readonly sentence: string;
   readonly failures: readonly Failure[];
+  /** The key of each failure. */
+  readonly failure_keys: readonly string[];
 }
 
 /** Returns the command that repeats one run of a set. */
@@ -89,19 +92,19 @@ export class SeedSet {
     }
     const metrics = { ...result.messages, ...result.availability };
     for (const metric of setMetrics) getOrInsert(this.values, metric, () => []).push(metrics[metric]);
-    if (result.verdict === 'failed') this.countFailures(result.failures);
+    if (result.verdict === 'failed') this.countFailures(listKeyedFailures(result));
     if (!this.isExtra(result.seed)) this.judge(run);
   }
 
-  private countFailures(failures: readonly Failure[]): void {
-    for (const [key, [failure]] of groupBy(failures, ({ line, expected }) => `${line} ${expected}`)) {
+  private countFailures(failures: readonly KeyedFailure[]): void {
+    for (const [key, [failure]] of groupBy(failures, locateFailure)) {
       const known = this.runFailures.get(key) ?? { ...failure!, runs: 0 };
       this.runFailures.set(key, { ...known, runs: known.runs + 1 });
     }
   }
 
   private judge(run: ScenarioRun): void {
-    const { seed, failures } = run.result;
+    const { seed, failures, failure_keys } = run.result;
     const verdict = getCheckVerdict(run.result);
     this.counts[verdict] += 1;
     this.firstRun ??= run;
@@ -111,7 +114,7 @@ export class SeedSet {
     if (verdict === 'passed') return;
     this.firstBadRun ??= run;
     if (this.failing.length < failingSeedsListed)
-      this.failing.push({ seed, verdict, sentence: run.verdictSentence, failures });
+      this.failing.push({ seed, verdict, sentence: run.verdictSentence, failures, failure_keys });
   }
 
   get ended(): number {
@@ -161,12 +164,16 @@ export class SeedSet {
   }
 
   setFailures(): readonly Failure[] {
+    return this.keyedSetFailures().map(omitKey);
+  }
+
+  keyedSetFailures(): readonly KeyedFailure[] {
     return this.aboutTheSet(({ judged, held }) => judged && !held);
   }
 
   /** Expectations across seeds that a single seed cannot decide. */
   notJudged(): readonly Failure[] {
-    return this.aboutTheSet(({ judged }) => !judged);
+    return this.aboutTheSet(({ judged }) => !judged).map(omitKey);
   }
 
   /** Returns the verdict of all runs together. It is `unknown` only if nothing failed. */
@@ -176,11 +183,15 @@ export class SeedSet {
     return this.counts.unknown > 0 ? 'unknown' : ofSurvival;
   }
 
-  private aboutTheSet(matches: (each: SeedsExpectation) => boolean): readonly Failure[] {
+  private aboutTheSet(matches: (each: SeedsExpectation) => boolean): readonly KeyedFailure[] {
     return describeSeedChecks(this.plan.scenario.expect, this.judgements)
       .filter(matches)
-      .map(({ line, expected, observed }) => ({ line, expected, observed }));
+      .map(({ key, line, expected, observed }) => ({ key, line, expected, observed }));
   }
+}
+
+function omitKey({ key: _key, ...failure }: KeyedFailure): Failure {
+  return failure;
 }
 
 export function listDamageCounts({ messages }: RunResult): readonly (readonly [MessageMetric, number])[] {

@@ -6,6 +6,8 @@ import type { ExpectBlock, Expectations, Scenario } from '../../scenario/model.t
 import { type CheckedExpectation, listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 import { toHazardBlock } from '../../analysis/checks/expectations.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
+import { describeRun, getStatedVerdict } from '../../output/describe-run.ts';
+import { excuseChecks } from '../../analysis/checks/stated-verdict.ts';
 
 /** Null if no expectation holds for other faults. */
 export function keepUpperLimits(expect: Expectations): Expectations | null {
@@ -57,26 +59,12 @@ export function waiveAcceptedHazards(
     return hazards.length > 0 && hazards.every((name) => names.includes(name)) ? { key, hazards } : [];
   });
   if (waived.length === 0 || result.verdict === 'unknown') return { run, accepted: [] };
-  const isInForce = (key: string): boolean => !waived.some((each) => each.key === key);
-  const failures = result.failures.filter((_, nth) => isInForce(result.failure_keys[nth]!));
-  const keys = result.failure_keys.filter(isInForce);
-  // A judgement has a failure for each check that did not hold.
-  const broken = judgement.checked.filter(({ held }) => !held);
+  const rejudged = excuseChecks(
+    getStatedVerdict(run),
+    waived.map(({ key }) => key),
+  );
   return {
-    run: {
-      ...run,
-      result: {
-        ...result,
-        failures,
-        failure_keys: keys,
-        verdict: failures.length === 0 ? 'passed' : 'failed',
-      },
-      judgement: {
-        ...judgement,
-        checked: judgement.checked.filter(({ key }) => isInForce(key)),
-        failures: judgement.failures.filter((_, nth) => isInForce(broken[nth]!.key)),
-      },
-    },
+    run: describeRun(run, { rejudged }),
     accepted: [...new Set(waived.flatMap(({ hazards }) => hazards))],
   };
 }

@@ -9,26 +9,47 @@ import type { BrokenTrial } from './trial-command.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import { selectCritical } from '../../runs/setup-risks.ts';
-import type { ScenarioRun } from '../../output/scenario-run.ts';
+import type { NarratedRun, ScenarioRun } from '../../output/scenario-run.ts';
 import type { RemedyOptions } from '../with-remedies.ts';
+import { applyFindings, describeRun, type SearchOutcome } from '../../output/describe-run.ts';
+import type { AsyncFeature } from '../../runner/rounds.ts';
+import { findBlame } from './check-blame.ts';
 
-/** Returns the run with its fix as the advice of its answer. */
-export async function addFix(
+type FixedSet = Pick<PlannedSet, 'file' | 'scenario'>;
+
+interface AddFixOptions extends Pick<
+  RemedyOptions,
+  'goal' | 'undo' | 'effort' | 'madeTrials' | 'onRecovery'
+> {
+  /** Gets a trial that throws, before the error is passed on. */
+  readonly onBrokenTrial?: (trial: BrokenTrial) => void;
+}
+
+/** Confirms the blame of a run, searches for its fix, and describes the run with both. */
+export async function* addFix(
   run: ScenarioRun,
-  { file, scenario }: Pick<PlannedSet, 'file' | 'scenario'>,
+  plan: FixedSet,
   session: Session,
-  options: Pick<RemedyOptions, 'goal' | 'undo' | 'effort' | 'madeTrials' | 'onRecovery'> & {
-    /** Gets a trial that throws, before the error is passed on. */
-    readonly onBrokenTrial?: (trial: BrokenTrial) => void;
-  } = {},
-): Promise<ScenarioRun> {
+  options: AddFixOptions = {},
+): AsyncFeature<ScenarioRun> {
+  const blame = yield* findBlame(plan.scenario, run);
+  const search = await searchForFix(applyFindings(run, { blame }), plan, session, options);
+  const { offerFixedRun } = await import('./fixed-run.ts');
+  return offerFixedRun(plan.scenario, describeRun(run, { blame, search }), await session[ENGINE].load());
+}
+
+export async function searchForFix(
+  run: NarratedRun,
+  { file, scenario }: FixedSet,
+  session: Session,
+  options: AddFixOptions,
+): Promise<SearchOutcome> {
   const { [ENGINE]: engine, loadRules, interruptibly, trackProgress } = session;
-  const simulate = await engine.load();
+  await engine.load();
   // Loaded on demand, because sweeps and passing tests do not need it.
-  const { addRemediesInSteps } = await import('../with-remedies.ts');
+  const { searchInSteps } = await import('../with-remedies.ts');
   const { awaitTrial } = await import('../../fixes/trials/perform-steps.ts');
   const { formatLabel } = await import('../../output/fix-text/instructions.ts');
-  const { offerFixedRun } = await import('./fixed-run.ts');
   const findRisks = hasMoreToTry(scenario, run) ? await loadRules?.() : undefined;
   const { seed } = run.result;
   const { source } = scenario;
@@ -53,7 +74,7 @@ export async function addFix(
     for (const changed of batch.scenarios.slice(runs.length)) runs.push(await awaitTrial(runHere(changed)));
     return runs;
   };
-  const steps = addRemediesInSteps(scenario, run, {
+  const steps = searchInSteps(scenario, run, {
     ...options,
     listFindings: findRisks && ((changed) => selectCritical(findRisks(changed))),
     command: (changes, own = seed) =>
@@ -63,7 +84,7 @@ export async function addFix(
   try {
     for (;;) {
       const { done, value } = await interruptibly(() => steps.next(made));
-      if (done === true) return offerFixedRun(scenario, value, simulate);
+      if (done === true) return value;
       made = value && (await runBatch(value));
     }
   } finally {

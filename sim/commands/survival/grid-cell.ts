@@ -104,13 +104,13 @@ export class GridCell {
   ): void {
     this.counts[state] += 1;
     this.failures.push(...failures);
-    const { seed, trace_hash, answer } = result;
+    const { seed, trace_hash, diagnosis, answer } = result;
     if (failures.length > 0) this.firstFailure ??= { seed, trace_hash };
     const worst = findWorstFailure(this.failures);
     const isLongest = scorecard.outage.seconds > (this.scorecard?.outage.seconds ?? -1);
     if (worst === undefined ? isLongest : failures.includes(worst)) this.shownRun = { seed, trace_hash };
     if (isLongest && !takesClientsDown(this.added)) {
-      const isTraced = findMainCause(answer, 'outage') !== undefined;
+      const isTraced = findMainCause(diagnosis, 'outage') !== undefined;
       this.outageCause = isTraced ? formatMainCause(answer, 'outage') : null;
     }
     for (const name of withoutFailover) this.withoutFailover.add(name);

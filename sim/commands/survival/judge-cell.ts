@@ -27,6 +27,7 @@ import type { MeasuredService } from '../../analysis/result/checked-expectation.
 import { listPlacedDamage, type PlacedDamage } from '../../output/checks/damage-places.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
+import { listKeyedFailures } from '../../analysis/checks/stated-verdict.ts';
 
 interface CellProblem extends Omit<Failure, 'line'> {
   /** Its entry in the `failure_keys` of the run. Absent if the run's own result lacks it. */
@@ -180,8 +181,7 @@ function listBrokenLimits(
   { result, judgement }: ScenarioRun,
   { parked }: Scorecard,
 ): readonly CellProblem[] {
-  return result.failures
-    .map((failure, nth) => ({ ...failure, key: result.failure_keys[nth]! }))
+  return listKeyedFailures(result)
     .filter(({ limit }) => result.verdict !== 'unknown' || limit !== undefined)
     .flatMap((failure): CellProblem | readonly CellProblem[] => {
       const check = judgement.checked.find(({ key }) => key === failure.key);

@@ -6,6 +6,7 @@ import type { Scenario } from '../../scenario/model.ts';
 import { type CheckCoverage, listForbiddenGaps, listNotedRisks } from './coverage.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
+import { focusDiagnosis } from '../../analysis/diagnosis/focus-diagnosis.ts';
 
 export interface LeadingRisk {
   /** Its name in `accept`. */
@@ -54,7 +55,8 @@ export function toLeadingRisk({ gaps, title, message, kind, location }: SetupRis
 }
 
 function canCause({ hazard, damages, queues }: SetupRisk, { run, columns }: FailedColumns): boolean {
-  const hazards = columns.map((column) => findMainCause(run.result.answer, column)?.hazard);
+  const diagnosis = focusDiagnosis(run.result.diagnosis, run.basis.findings.cell?.failure);
+  const hazards = columns.map((column) => findMainCause(diagnosis, column)?.hazard);
   const affected = run.problems.flatMap(({ evidence }) => evidence.queues);
   const isOfKind =
     (hazard !== null && hazards.includes(hazard)) || damages.some((each) => columns.includes(each));

@@ -6,8 +6,9 @@ import { judgeCellRun, type JudgedCellRun } from './judge-cell.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
 import { findWorstFailure } from './failure-order.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
-import { describeRun } from '../../output/describe-run.ts';
+import { describeRun, getStatedVerdict } from '../../output/describe-run.ts';
 import { findCellFocus } from './cell-focus.ts';
+import { excuseChecks, type StatedVerdict } from '../../analysis/checks/stated-verdict.ts';
 
 /** The scenario must expect `survives`. Throws UsageError if it has no such fault. */
 export function planCell(scenario: Scenario, faultId: string): Pick<PlannedSet, 'scenario' | 'rejudge'> {
@@ -22,31 +23,26 @@ export function planCell(scenario: Scenario, faultId: string): Pick<PlannedSet, 
 }
 
 function restateVerdict(run: ScenarioRun, added: AddedFault, cell: JudgedCellRun, line: number): ScenarioRun {
-  const { verdict, expectations } = run.result;
-  if (verdict === 'unknown') return run;
-  const failure = findCellFocus(added, findWorstFailure(cell.failures));
-  const excused = new Set([...cell.waived, ...cell.exempt].map(({ key }) => key));
-  const { failure_keys: keys } = run.result;
-  const further = cell.failures
-    .filter(({ isBeyondExpect }) => isBeyondExpect)
-    .map(({ expected, observed, cause = '' }) => ({ line, expected, observed, cause }));
+  if (run.result.verdict === 'unknown') return run;
+  const excused = [...cell.waived, ...cell.exempt].flatMap(({ key }) => key ?? []);
+  const own = excuseChecks(getStatedVerdict(run), excused);
+  const beyond = cell.failures.filter(({ isBeyondExpect }) => isBeyondExpect);
+  const further = beyond.map(({ expected, observed, cause = '' }) => ({ line, expected, observed, cause }));
+  const keys = beyond.map(({ column, lacksFailover, gap }) => JSON.stringify({ column, lacksFailover, gap }));
   // The expectations of a cell are generated from `survives`, so they cite its line.
-  const failures = [
-    ...run.result.failures.filter((_, nth) => !excused.has(keys[nth])).map((each) => ({ ...each, line })),
-    ...further,
-  ];
+  const failures = [...own.failures.map((each) => ({ ...each, line })), ...further];
   const checked = [
-    ...run.judgement.checked.filter(({ key }) => !excused.has(key)).map((each) => ({ ...each, line })),
-    ...further.map((each) => ({ ...each, key: each.expected, path: [], held: false })),
+    ...own.judgement.checked.map((each) => ({ ...each, line })),
+    ...further.map((each, nth) => ({ ...each, key: keys[nth]!, path: [], held: false })),
   ];
-  const accepted = [...new Set(cell.waived.flatMap(({ hazards }) => hazards))];
-  const result: ScenarioRun['result'] = {
-    ...run.result,
+  const rejudged: StatedVerdict = {
     verdict: failures.length === 0 ? 'passed' : 'failed',
     failures,
-    failure_keys: [...keys.filter((key) => !excused.has(key)), ...further.map(({ expected }) => expected)],
-    expectations: { ...expectations, failed: failures.length },
+    failure_keys: [...own.failure_keys, ...keys],
+    expectations: { ...own.expectations, failed: failures.length },
+    judgement: { ...own.judgement, checked, failures },
   };
-  const judgement = { ...run.judgement, checked, failures };
-  return describeRun({ ...run, result, judgement }, { cell: { failure, accepted } });
+  const failure = findCellFocus(added, findWorstFailure(cell.failures));
+  const accepted = [...new Set(cell.waived.flatMap(({ hazards }) => hazards))];
+  return describeRun(run, { rejudged, cell: { failure, accepted } });
 }

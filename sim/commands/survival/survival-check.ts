@@ -20,7 +20,7 @@ import { isKnownGap, survivalScopes } from '../../scenario/results.ts';
 import { compareFailures, findWorstFailure, rankDamage } from './failure-order.ts';
 import { abridgeRisks, type LeadingRisk, listLeadingRisks } from './leading-risks.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
-import { describeRun } from '../../output/describe-run.ts';
+import { describeRun, dropReport } from '../../output/describe-run.ts';
 import { findCellFocus } from './cell-focus.ts';
 
 export interface CellJob extends RunJob {
@@ -127,9 +127,8 @@ export class SurvivalCheck {
 
     const failure = findWorstFailure(cell.failures);
     if (failure === undefined || !judged.failures.includes(failure)) return judged;
-    const { result } = describeRun(run, { cell: { failure: findCellFocus(cell.added, failure) } });
-    // Its report would keep the whole history in memory.
-    this.worstRuns.set(cell, { cell, failure, run: { ...run, result, report: null } });
+    const focused = describeRun(run, { cell: { failure: findCellFocus(cell.added, failure) } });
+    this.worstRuns.set(cell, { cell, failure, run: dropReport(focused) });
     return judged;
   }
 

@@ -1,6 +1,5 @@
 /** Collects the results of one case, in the order of its seeds. */
 import { isDetectionUntried } from '../../runs/aim-variations.ts';
-import type { RunAnswer } from '../../analysis/result/answer.ts';
 import type { Judgement } from '../../analysis/checks/expectations.ts';
 import { keepForSeeds } from '../../analysis/checks/judge-seeds.ts';
 import { measureScorecard, type ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
@@ -56,7 +55,6 @@ import { collectAssumed } from '../../output/words/assumed.ts';
 import { listWarningNotes } from '../../scenario/warnings/list-warnings.ts';
 import type { RiskFinder } from '../../runs/setup-risks.ts';
 import {
-  checkBlame,
   omitRepetitions,
   listBrokenChecks,
   planAimedRuns,
@@ -78,6 +76,8 @@ import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts
 import { type StoredService, storeServices } from './stored-problems.ts';
 import { getCheckVerdict, isLeftOpen } from '../../analysis/result/check-verdict.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
+import { dropReport, getStatedVerdict } from '../../output/describe-run.ts';
+import { keepFailedChecks, listKeyedFailures } from '../../analysis/checks/stated-verdict.ts';
 
 export type LoadWords = Pick<Replayable, 'overrides' | 'allowUnmodelled'>;
 
@@ -348,7 +348,7 @@ export class CaseTally {
 
   /** Returns the answer for the summary with a remedy that `seek` has found; null if the case has no summary. */
   async *answered(
-    seek: (plan: PlannedSet, run: ScenarioRun) => Promise<RunAnswer>,
+    seek: (plan: PlannedSet, run: ScenarioRun) => AsyncFeature<ScenarioRun>,
     undo: readonly Change[],
   ): AsyncFeature<ReportedAnswer | null> {
     const ofCell = this.summariseWorstCell();
@@ -360,7 +360,7 @@ export class CaseTally {
     }
     if (this.failed === null) return null;
     const { run, scenario } = this.failed;
-    const answer = await seek({ ...planned.plan, scenario }, yield* checkBlame(scenario, run));
+    const { answer } = (yield* seek({ ...planned.plan, scenario }, run)).result;
     const options = { undo, findRisks: this.findRisks };
     const ofGrid =
       survival && answer.do_this
@@ -416,7 +416,7 @@ export class CaseTally {
     this.keepFirstFailure(run, this.planned.plan.scenario);
     this.worsen(getCheckVerdict(result));
     // A run that a limit stopped may have ended before its expectations could hold. So only the limit is reported.
-    const keyed = result.failures.map((failure, nth) => ({ ...failure, key: result.failure_keys[nth]! }));
+    const keyed = listKeyedFailures(result);
     const failures = verdict === 'unknown' ? keyed.filter(({ limit }) => limit !== undefined) : keyed;
     for (const { key, ...failure } of omitRepetitions(failures)) {
       const check = judgement.checked.find((each) => each.line === failure.line && each.key === key);
@@ -460,13 +460,14 @@ export class CaseTally {
       this.aimedRuns.push({ ...reported, step, at, stage, client, set });
     }
     // A step that did not happen fails no variation.
+    const ofChecks = keepFailedChecks(getStatedVerdict(run));
     if (result.verdict !== 'unknown')
-      this.ofFile.checkedRuns.push(summariseChecks({ ...result, failures: judgement.failures }, judgement));
+      this.ofFile.checkedRuns.push(summariseChecks({ ...result, failures: ofChecks.failures }, judgement));
     if (broken.length === 0) return;
     this.keepFirstFailure(run, varied.scenario);
     this.worsen(isLeftOpen(broken) ? 'unknown' : 'failed');
-    const stated = new Set(omitRepetitions(judgement.failures).map(({ expected }) => expected));
-    for (const check of broken.filter(({ expected }) => stated.has(expected)))
+    const stated = omitRepetitions(listKeyedFailures(ofChecks)).map(({ key }) => key);
+    for (const check of broken.filter(({ key }) => stated.includes(key)))
       this.findings.addFailure(check, check, varied);
   }
 
@@ -475,8 +476,7 @@ export class CaseTally {
     const isOpen = (each: ScenarioRun): boolean => isLeftOpen(each.judgement.failures);
     if (this.failed !== null && (isOpen(run) || !isOpen(this.failed.run))) return;
     this.summary = summariseRun(run);
-    // Its report would keep the whole history in memory.
-    this.failed = { run: { ...run, report: null }, scenario };
+    this.failed = { run: dropReport(run), scenario };
   }
 
   /** What limits a pass. */

@@ -10,7 +10,6 @@ import type { PlannedCase, PlannedFile } from './test-plan.ts';
 import { type AsyncFeature, type Rounds, runEach } from '../../runner/rounds.ts';
 import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '../../runner/runner.ts';
 import { formatFaultId } from '../survival/index.ts';
-import type { RunAnswer } from '../../analysis/result/answer.ts';
 import { type RiskFinder } from '../../runs/setup-risks.ts';
 import type { Change } from '../../fixes/edits/change.ts';
 import { listEarlierValues } from './settings.ts';
@@ -86,9 +85,8 @@ async function* testRounds(
     options.remedies !== false && tests.files.some(({ cases }) => cases.some((each) => each.story !== null));
   options.onVerdicts?.(run, { isComplete: true, searchesNext });
   if (searchesNext)
-    yield* tests.findRemedies(
-      async (plan, failed, undo) =>
-        (await addFix(failed, plan, session, { goal: 'expectations', undo })).result.answer,
+    yield* tests.findRemedies((plan, failed, undo) =>
+      addFix(failed, plan, session, { goal: 'expectations', undo }),
     );
   return run;
 }
@@ -199,7 +197,7 @@ class TestSession {
 
   /** Adds remedies to the first summaries. */
   async *findRemedies(
-    find: (plan: PlannedSet, run: ScenarioRun, undo: readonly Change[]) => Promise<RunAnswer>,
+    find: (plan: PlannedSet, run: ScenarioRun, undo: readonly Change[]) => AsyncFeature<ScenarioRun>,
   ): AsyncFeature<void> {
     const withSummary = this.units
       .flatMap(({ file, tally }) => {

@@ -25,6 +25,8 @@ import { claimsNoLoss } from './kept-expectations.ts';
 import type { ScenarioDefinition } from '../../scenario/scenario-definition.ts';
 import { GUARANTEED_COLUMNS } from '../../analysis/checks/expect-guarantee.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
+import { describeRun, getStatedVerdict } from '../../output/describe-run.ts';
+import { keepFailedChecks } from '../../analysis/checks/stated-verdict.ts';
 
 type NamedExpectations = NonNullable<ScenarioDefinition['expect']>;
 
@@ -80,11 +82,10 @@ export class VerifiedSet {
 
   /** Call this after all seeds. */
   addAimed(ended: ScenarioRun, aimed: VariedRun): void {
-    const { run } = waiveAcceptedHazards(this.seeds.plan.scenario, ended);
-    const { result, judgement } = run;
-    if (result.verdict === 'unknown') return;
-    const judged = { ...result, failures: judgement.failures };
-    this.seeds.checkedRuns.push(summariseChecks(judged, judgement));
+    if (ended.result.verdict === 'unknown') return;
+    const { run: waived } = waiveAcceptedHazards(this.seeds.plan.scenario, ended);
+    const run = describeRun(waived, { rejudged: keepFailedChecks(getStatedVerdict(waived)) });
+    this.seeds.checkedRuns.push(summariseChecks(run.result, run.judgement));
     const broken = listBrokenChecks(run);
     if (broken.length === 0) return;
     if (isLeftOpen(broken)) {
@@ -92,9 +93,9 @@ export class VerifiedSet {
       return;
     }
     this.failedAims += 1;
-    for (const { path } of listRefutations({ ...run, result: judged })) this.refutedKeys.add(path[1]);
+    for (const { path } of listRefutations(run)) this.refutedKeys.add(path[1]);
     if (getCheckVerdict(this.shown!) === 'failed') return;
-    this.shownRun = { ...run, result: judged };
+    this.shownRun = run;
     this.shownAim = aimed;
   }
 

@@ -1,7 +1,7 @@
 /** Puts the sentences of a run where its diagnosis has only their indexes. `texts` are those of its narration. */
 import type { Attribution, Chain } from '../../analysis/result/chain.ts';
 import type { ProblemCause, RunProblem } from '../../analysis/result/problems.ts';
-import type { FoundChain } from '../../analysis/result/diagnosis.ts';
+import type { ExplainedProblems, FoundChain, RunDiagnosis } from '../../analysis/result/diagnosis.ts';
 import type { Unworded } from '../../analysis/result/unworded.ts';
 
 /** Empty if there is nothing to say. */
@@ -14,6 +14,19 @@ export function fillInText<Part extends { readonly text: Unworded }>(
   part: Part,
 ): Omit<Part, 'text'> & { readonly text: string } {
   return { ...part, text: findText(texts, part.text) };
+}
+
+export function fillInDiagnosis(
+  texts: readonly string[],
+  { problems, lead, chain, hazard, rule }: RunDiagnosis,
+): ExplainedProblems<string> {
+  return {
+    problems: problems.map((problem) => fillInProblem(texts, problem)),
+    ...(lead && { lead }),
+    ...(chain && { chain: fillInChain(texts, chain) }),
+    hazard,
+    rule,
+  };
 }
 
 export function fillInChain(texts: readonly string[], { attribution, factors, ...chain }: FoundChain): Chain {

@@ -48,16 +48,23 @@ export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readon
         queues: waitCause.queues,
         ...findStallPeriod(waitCause),
       }));
-    const { headline } = run.result.answer.problems.find(({ key }) => key === problem.key)!;
+    const { headline } = run.result.diagnosis.problems.find(({ key }) => key === problem.key)!;
     const period =
       headline && waitCauses.length === 0 ? findPeriod(problem, headline.problem, run, scenario) : null;
     if (!headline || period === null) return ofWaits;
-    return [{ problem: headline.problem, sentence: headline.sentence, queues, ...period }];
+    return [
+      { problem: headline.problem, sentence: quoteHeadline(run.result, problem.key), queues, ...period },
+    ];
   });
   const alertable = [...worstFirst, ...listUnroutable(run)];
   // A wait that is too short to need an alert may still be how a failure began.
   const periods = [...alertable, ...listWaitCauses(run.result).map(findStallPeriod)];
   return keepWorstOfEachFailure(alertable, periods).toSorted((a, b) => a.fromS - b.fromS);
+}
+
+/** The problem must have a headline. */
+function quoteHeadline({ answer }: ClosedRun['result'], problemKey: string): string {
+  return answer.problems.find(({ key }) => key === problemKey)!.headline!.sentence;
 }
 
 /** A failure starts with its first impact: a split-brain begins long before autoheal discards the messages. */
@@ -118,7 +125,7 @@ function listDrops(
   { key, evidence }: RecordedProblem,
   { result, drops }: ClosedRun,
 ): readonly AlertableImpact[] {
-  const { headline } = result.answer.problems.find((each) => each.key === key)!;
+  const { headline } = result.diagnosis.problems.find((each) => each.key === key)!;
   return (Object.keys(DROPS) as (keyof typeof DROPS)[]).flatMap((reason) => {
     const groups = evidence.groups.filter((group) => group.reason === reason);
     const span = groups.length === 0 ? null : drops.findSpan(reason);
@@ -128,7 +135,7 @@ function listDrops(
     return {
       problem: headline.problem,
       isRejected: reason === 'rejected',
-      sentence: isWhole ? headline.sentence : `${formatCounted(count, 'message')} ${DROPS[reason]}.`,
+      sentence: isWhole ? quoteHeadline(result, key) : `${formatCounted(count, 'message')} ${DROPS[reason]}.`,
       queues: evidence.queues,
       ...toPeriod(span),
     };

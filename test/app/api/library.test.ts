@@ -22,6 +22,12 @@ chaos: [{ at: 2s, freeze: rabbit2, for: 1s }]
 const file = fileWith('small.yaml', text);
 
 describe('a run', () => {
+  test('the checks of its judgement have no internal key', () => {
+    const { checked } = simulate(parseScenario(`${text}expect: { lost: 0 }`)).judgement;
+    expect(checked.length).toBeGreaterThan(0);
+    expect(checked.filter((check) => 'key' in check)).toEqual([]);
+  });
+
   test('simulate gives the same result as the command line', async () => {
     const { out } = await perform([
       'run',

@@ -72,12 +72,11 @@ test.each(['', 'matrix: { queues.few.type: [classic] }'])(
       command: '',
       set: ['queues.few.type=quorum'],
     };
-    const advised = {
-      ...ended,
-      result: { ...ended.result, answer: { ...ended.result.answer, do_this: advice } },
-    };
-    const result = { ...advised.result, queue_risks: findQueueRisks(advised, scenario, findSetupRisks) };
-    const after = result.queue_risks.with_advice!;
+    const advised = describeRun(ended, { search: { do_this: advice } });
+    const { result } = describeRun(advised, {
+      queueRisks: findQueueRisks(advised, scenario, findSetupRisks),
+    });
+    const after = result.queue_risks!.with_advice!;
     expect(groupByKind(after)).toEqual({ unreplicated_queue: ['eu/many', 'urgent'] });
     expect(after.queues).toContainEqual({ name: 'few', type: 'quorum', replicas: 3 });
     expect(render(describeExposedQueues(result))).toContain('x-max-priority (1): "urgent"');

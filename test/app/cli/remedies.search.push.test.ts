@@ -12,6 +12,8 @@ import { isDisposable } from '../../../sim/app/shared/output-file.ts';
 import { measureScorecard } from '../../../sim/analysis/scorecard/scorecard.ts';
 import { createLink, needPosix } from '../../posix.ts';
 import type { JsonResult } from '../../../sim/analysis/result/json-result.ts';
+import { alterResult } from './altered-run.ts';
+import { describeRun } from '../../../sim/output/describe-run.ts';
 
 const file = fileWith('healing.yaml', `${scenarioText}cluster_partition_handling: autoheal\n`);
 
@@ -44,7 +46,7 @@ function losing(): { readonly runner: Simulate; readonly runs: string[] } {
   });
   const runner: Simulate = (scenario, options) => {
     const run = prepared(scenario, options);
-    return { ...run, result: { ...run.result, scorecard: measureScorecard(run.result) } };
+    return alterResult(run, { scorecard: measureScorecard(run.result) });
   };
   return { runner, runs };
 }
@@ -264,8 +266,8 @@ test('the verdict and its cause are printed before the first trial, and only onc
     printedBefore.push(out);
     const run = runner(scenario, options);
     // The prepared engine has no journal from which a chain could be traced.
-    const answer = { ...run.result.answer, why: 'Autoheal threw them away.' };
-    return { ...run, result: { ...run.result, answer } };
+    const why = { withoutChain: 'Autoheal threw them away.' };
+    return describeRun({ ...run, narration: { ...run.narration, why } });
   };
   const terminal = terminalTo({ out: (text) => void (out += text), err: () => undefined });
   await watership(['run', file], terminal, { load: () => Promise.resolve(watched), workers: null });

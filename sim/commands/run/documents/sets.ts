@@ -33,6 +33,7 @@ import { formatPreciseSeconds } from './run-details.ts';
 import { isLeftOpen } from '../../../analysis/result/check-verdict.ts';
 import type { ProblemSummary } from '../../../analysis/result/problem-summary.ts';
 import { headlineKinds } from '../../../output/words/headline-kinds.ts';
+import { listKeyedFailures, locateFailure } from '../../../analysis/checks/stated-verdict.ts';
 
 type RerunSeed = (seed: number) => string;
 
@@ -159,7 +160,7 @@ function listProblems(set: SeedSet, rerun: RerunSeed): readonly Blocks[] {
 function groupAlike(failing: readonly FailingSeed[]): readonly (readonly [FailingSeed, ...FailingSeed[]])[] {
   const groups = new Map<string, FailingSeed[]>();
   for (const each of failing) {
-    const key = JSON.stringify([each.verdict, each.failures.map(({ line, expected }) => [line, expected])]);
+    const key = JSON.stringify([each.verdict, listKeyedFailures(each).map(locateFailure)]);
     getOrInsert(groups, key, () => []).push(each);
   }
   return [...groups.values()] as [FailingSeed, ...FailingSeed[]][];

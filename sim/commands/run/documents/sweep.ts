@@ -55,6 +55,7 @@ import { AS_TEXT, describeComparison } from './matrix.ts';
 import { describeMapLead } from '../../../output/comparison/map-headline.ts';
 import { describeLead } from '../../../output/sweep/recommendation-words.ts';
 import { isInconclusive } from '../../../output/sweep/map-rows.ts';
+import { listKeyedFailures, locateFailure } from '../../../analysis/checks/stated-verdict.ts';
 
 const FAILURES_MAX = 6;
 const EXPECTED_CHARACTERS_MAX = 160;
@@ -177,14 +178,12 @@ function nameFailures(cells: readonly SweepCell[]): Blocks {
     }));
     return [...ofRuns, ...cell.setFailures.map((each) => ({ ...each, where: `across the seeds${where}` }))];
   });
-  const alerts = [...groupBy(failures, ({ line, expected }) => `${line} ${expected}`).values()].map(
-    (own): Block => {
-      const { line, expected } = own[0]!;
-      const places = own.map(({ where, observed }) => `${where} (observed ${String(observed ?? 'nothing')})`);
-      const text = ` (line ${line}) was not met ${formatShortList(places, PLACES_MAX)}.`;
-      return { kind: 'alert', label: '', text: ['The expectation ', literal(expected), text] };
-    },
-  );
+  const alerts = [...groupBy(failures, locateFailure).values()].map((own): Block => {
+    const { line, expected } = own[0]!;
+    const places = own.map(({ where, observed }) => `${where} (observed ${String(observed ?? 'nothing')})`);
+    const text = ` (line ${line}) was not met ${formatShortList(places, PLACES_MAX)}.`;
+    return { kind: 'alert', label: '', text: ['The expectation ', literal(expected), text] };
+  });
   const unknown = cells.reduce((sum, cell) => sum + countRunsWith(cell, 'unknown'), 0);
   return [
     keepFirst(alerts, FAILURES_MAX),
@@ -207,8 +206,8 @@ function describeFailures(sets: readonly SeedSet[]): Blocks {
       plan.seeds === 1 || failure.gap !== undefined
         ? formatFailure(failure)
         : `expected ${toExcerpt(failure.expected, EXPECTED_CHARACTERS_MAX)}; ${share}${formatFailureCause(failure.cause)}`;
-    const ofRuns = failing.flatMap(({ failures }) => failures).toReversed();
-    const distinct = new Map(ofRuns.map((failure) => [`${failure.line} ${failure.expected}`, failure]));
+    const ofRuns = failing.flatMap(listKeyedFailures).toReversed();
+    const distinct = new Map(ofRuns.map((failure) => [locateFailure(failure), failure]));
     return [
       ...omitRepetitions([...distinct.values()]).map((each) =>
         announceFailure(each, plan.file, describe(each) + where),

@@ -2,9 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import type { RunAnswer } from '../../../../sim/analysis/result/answer.ts';
 import { listWhyLines } from '../../../../sim/output/words/why-lines.ts';
-import { checkBlame } from '../../../../sim/commands/run/check-blame.ts';
+import { findBlame } from '../../../../sim/commands/run/check-blame.ts';
 import { checkShare } from '../../../../bench/checker/check-chain.ts';
 import { loadText, simulate } from '../../../simulation.ts';
+import { describeRun } from '../../../../sim/output/describe-run.ts';
 
 function load({
   version = '4.2',
@@ -32,9 +33,10 @@ const explain = (setup: PostSetup): RunAnswer => simulate(load(setup)).result.an
 
 async function confirm(setup: PostSetup): Promise<RunAnswer> {
   const scenario = load(setup);
-  const rounds = checkBlame(scenario, simulate(scenario));
+  const run = simulate(scenario);
+  const rounds = findBlame(scenario, run);
   for (let step = await rounds.next(); ; step = await rounds.next()) {
-    if (step.done === true) return step.value.result.answer;
+    if (step.done === true) return describeRun(run, { blame: step.value }).result.answer;
     for (const [nth, rerun] of step.value.scenarios.entries()) step.value.onRun(nth, simulate(rerun));
   }
 }

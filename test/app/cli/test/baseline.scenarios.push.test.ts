@@ -8,6 +8,7 @@ import type { TestReport } from '../../../../sim/commands/test/report.ts';
 import type { StoredRun } from '../../../../sim/commands/test/stored-scorecard.ts';
 import { engine, fileWith, inFolder, perform } from '../captured.ts';
 import { scenario } from './setting.ts';
+import { alterResult } from '../altered-run.ts';
 
 const one = scenario('one.yaml', 'one', 'seeds: 2\n');
 const two = scenario('two.yaml', 'two', 'matrix: { net_ticktime: [8s, 12s] }\n');
@@ -18,7 +19,7 @@ function createEngine(messages: Partial<MessageMetrics>, traceHash?: string): Re
   const own = engine(() => ({ messages }));
   return (each, options) => {
     const run = own(each, options);
-    return traceHash === undefined ? run : { ...run, result: { ...run.result, trace_hash: traceHash } };
+    return traceHash === undefined ? run : alterResult(run, { trace_hash: traceHash });
   };
 }
 
