@@ -3,11 +3,11 @@
  * "billing" are then one step of a fix, even if one is a Spring setting, and the search has found them at different
  * times.
  */
-import { canFail } from '../../scenario/settings/alternatives.ts';
+import { canFail, sendsNacks } from '../../scenario/settings/alternatives.ts';
 import { hasNextNode } from '../../scenario/schema/workloads/client.ts';
 import type { Data } from '../../scenario/text/document.ts';
 import type { Edit } from './edit.ts';
-import type { EditAction } from './edit-kinds.ts';
+import { type EditAction, makeAction } from './edit-kinds.ts';
 import { FRAMEWORKS } from '../../scenario/frameworks/frameworks.ts';
 import type { SettingSite } from './sites.ts';
 
@@ -40,6 +40,8 @@ export function isGenericFrameworkEdit({ frameworkKey }: Edit): boolean {
 
 function identifyChange(edit: Edit): string {
   if (edit.action.kind === 'singlePrefetch') return JSON.stringify(['prefetch', 1]);
+  if (edit.action.kind === 'deliveryLimitArgument')
+    return JSON.stringify(makeAction('deliveryLimit', ...edit.action.subjects, false));
   const isSetting = (part: unknown): part is Extract<EditAction, { kind: 'setting' }> =>
     (part as EditAction | null | undefined)?.kind === 'setting';
   return JSON.stringify(
@@ -56,7 +58,8 @@ function identifyFrameworkChange({
 }: Edit): readonly unknown[] {
   const key = CONTROLLED_WITH[general] ?? general;
   if (direction !== undefined && !replacesZero) return [key, direction];
-  return key in SWITCHED_ON ? [key, SWITCHED_ON[key]] : [key, key === 'prefetch' && replacesZero === true];
+  if (key in SWITCHED_ON) return [key, SWITCHED_ON[key]];
+  return [key, key === 'prefetch' && replacesZero ? 'limit' : 'change'];
 }
 
 function identifySetting(site: SettingSite, value: Data): readonly unknown[] {
@@ -77,6 +80,10 @@ function listMeanings({ path, context }: SettingSite): readonly string[] {
     confirm: key === 'watchdog' && isOfPublisher,
     failover: key === 'watchdog' && hasNextNode(context),
     failingHandler: key === 'ack' && !('get' in context.entry) && canFail(context),
+    insteadOfNack: key === 'refuse_with' && sendsNacks(context),
+    afterReconnect: key === 'resubscribe' && context.value === 'never',
+    supervisor: path.endsWith('.supervisor.delay'),
+    batch: /\.batch\.(?:size|timeout)$/.test(path),
   };
   return Object.entries(meanings).flatMap(([name, applies]) => (applies ? name : []));
 }
