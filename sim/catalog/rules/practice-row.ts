@@ -43,6 +43,13 @@ export type DamageSign =
   | 'duplicates'
   | 'repeated_outputs';
 
+/**
+ * When a practice is tried although no link, outcome or hazard calls for it. `always`: before those that are called
+ * for, because any hazard can stem from its lack. `last`: after them. `lacks_durability`: the broker only refuses
+ * queues for being transient. `leaves_unacked`: messages are stuck, and a consumer never acknowledges some.
+ */
+export type PracticeOccasion = 'always' | 'last' | 'lacks_durability' | 'leaves_unacked';
+
 /** Each setting and each recipe is one alternative. A setting gets the first value that its key declares. */
 export interface Practice {
   /** A noun phrase. */
@@ -62,6 +69,9 @@ export interface Practice {
   readonly outcomes?: readonly string[];
   /** For the standard setup: what else calls for it. */
   readonly signs?: readonly DamageSign[];
+  readonly occasion?: PracticeOccasion;
+  /** True for the row with which a hazard says that nothing prevents it. */
+  readonly isPlaceholder?: true;
 
   // A plain practice needs only the columns above. These say what comes with it.
   /** The practices that the same client or queue needs with it, whether or not a run shows that. */
@@ -70,8 +80,14 @@ export interface Practice {
   readonly isAloneWithoutFailover?: true;
   /** True if the publisher's confirm timeout has to go, because it would keep this practice from ever acting. */
   readonly replacesConfirmTimeout?: true;
+  /** True if it lets larger messages through. The publishers then get confirms, but do not republish. */
+  readonly raisesSizeLimit?: true;
+  /** True if it gives a message more attempts. Its queue then gets a dead-letter queue for the last one. */
+  readonly addsAttempts?: true;
 
   // What it does.
+  /** True if it changes the type of queues, which makes their mirroring pointless. */
+  readonly convertsQueues?: true;
   /** The `cluster_partition_handling` that it sets. If a fix leaves the cluster split, each strategy is tried. */
   readonly strategy?: 'pause_minority' | 'autoheal';
   /** True if it adds nodes. It only comes with another practice if nodes fail in a cluster of fewer than three. */
@@ -96,6 +112,8 @@ export interface Practice {
   readonly mayRepeat?: true;
 
   // When it is tried.
+  /** True for the first change to clients in the standard setup. Other changes to the broker are listed before it. */
+  readonly beginsClientSteps?: true;
   /** True if it removes a cause that other changes, such as a failover, would only work around. */
   readonly comesFirst?: true;
   /** Practices that wait while a cause calls for this one. */

@@ -45,6 +45,7 @@ const standardSetup = {
     recipes: ['quorum_queue'],
     signs: ['queue_failed'],
     comesWith: ['three_or_five_nodes', 'consumer_prefetch', 'keep_exhausted'],
+    convertsQueues: true,
     keepsQueueAvailable: true,
     preventsKnownRisk: true,
   },
@@ -76,6 +77,7 @@ const standardSetup = {
     text: 'clients that switch to another node',
     recipes: ['failover'],
     signs: ['client_stalled'],
+    beginsClientSteps: true,
     comesWith: ['send_again', 'track_offset', 'reopen_stream_channel'],
     preventsKnownRisk: true,
   },
@@ -157,15 +159,15 @@ const standardSetup = {
 
 /** Each of these prevents particular causes. */
 const ownPreventions = {
-  none: { text: 'none' },
+  none: { text: 'none', isPlaceholder: true },
 
-  existing_name: { text: 'names that exist', recipes: ['nearest_name'] },
+  existing_name: { text: 'names that exist', recipes: ['nearest_name'], occasion: 'always' },
   separate_connections: {
     text: 'separate connections for publishing and consuming',
     settings: { own_connection: 'any' },
     causes: ['found_shared_connection'],
   },
-  durable_queue: { text: 'a durable queue', settings: { durable: 'any' } },
+  durable_queue: { text: 'a durable queue', settings: { durable: 'any' }, occasion: 'lacks_durability' },
   lasting_queue: {
     text: 'a durable named queue',
     settings: { auto_delete: 'any', exclusive: 'any', durable: 'any' },
@@ -212,6 +214,7 @@ const ownPreventions = {
   upstream_replicas: {
     text: 'a replicated queue for the federation link',
     recipes: ['upstream_replicas'],
+    occasion: 'always',
   },
   no_delivery_limit: {
     text: 'a source queue without a delivery limit',
@@ -237,7 +240,7 @@ const ownPreventions = {
     text: 'a higher `max_message_size`',
     settings: { max_message_size: 'any' },
     // Without confirms, the next message above the limit is lost just as silently.
-    comesWith: ['confirms'],
+    raisesSizeLimit: true,
     causes: ['channel_closed', 'found_channel_closed', 'link_refused'],
   },
   permitted_features: {
@@ -263,6 +266,7 @@ const ownPreventions = {
     text: 'a higher `delivery-limit`',
     settings: { 'delivery-limit': 'higher' },
     comesWith: ['keep_exhausted'],
+    addsAttempts: true,
   },
   dead_letter_exchange: {
     text: 'a dead-letter exchange',
@@ -285,6 +289,7 @@ const ownPreventions = {
     settings: { 'retry.attempts': 'higher', 'retry.multiplier': 'any' },
     // A poison message or a longer failure outlasts any number of attempts.
     comesWith: ['keep_exhausted'],
+    addsAttempts: true,
     isWhole: true,
     causes: ['handler_failed'],
   },
@@ -294,6 +299,7 @@ const ownPreventions = {
     recipes: ['dead_letter_queue', 'delivery_limit'],
     onlyContains: true,
     causes: ['handler_failed', 'consumer_died'],
+    occasion: 'leaves_unacked',
     endsLeak: true,
   },
 
@@ -333,6 +339,7 @@ const ownPreventions = {
   patch_release: {
     text: 'the patch release that fixes the bug',
     recipes: ['patch_release'],
+    occasion: 'always',
     comesFirst: true,
   },
 
@@ -455,6 +462,7 @@ const ownPreventions = {
   second_instance: {
     text: 'a second instance on another node or in another zone',
     recipes: ['second_instance'],
+    occasion: 'last',
     isFallback: true,
     addsStandby: true,
   },

@@ -82,7 +82,9 @@ export class Completer {
   }
 
   private convertsAll(edits: Edits): boolean {
-    return this.parts.quorum_queue.every(({ target }) => edits.some((edit) => edit.target === target));
+    return standardPractices
+      .flatMap((part) => (practices[part].convertsQueues ? this.parts[part] : []))
+      .every(({ target }) => edits.some((edit) => edit.target === target));
   }
 
   /** Removes the confirm timeout of a publisher that gets a watchdog. Otherwise the watchdog might never fire. */
@@ -139,10 +141,7 @@ export class Completer {
     const reached = new Set(edits);
     for (const edit of reached) {
       const practice = this.findPart(edit) ?? edit.practice;
-      // `safety-nets.ts` chooses the confirms for a size limit, because republishing would repeat an oversized message.
-      const wanted = ((practice && practices[practice].comesWith) ?? []).filter(
-        (name) => name !== 'confirms',
-      );
+      const wanted = (practice && practices[practice].comesWith) ?? [];
       for (const other of known)
         if (wanted.includes(other.practice!) && concerns(edit, other) && this.mayAccompany(edit, other))
           reached.add(other);
@@ -172,6 +171,7 @@ export class Completer {
         .filter(({ key }) => key === '' || key === 'republish_unconfirmed')
         .flatMap(({ changes }) => changes.slice(1).map(({ path }) => path)),
     );
+    const firstOfClients = standardPractices.findIndex((part) => practices[part].beginsClientSteps);
     const rank = (edit: Edit): number => {
       const part = this.findPart(edit);
       if (part !== undefined) return standardPractices.indexOf(part);
@@ -179,7 +179,7 @@ export class Completer {
       // A dead-letter queue has to exist before consumers reject messages.
       if (edit.changes[0]?.path.endsWith('.+')) return -2;
       if (isCorrection(edit)) return -1;
-      return isOfClients(edit) ? standardPractices.length : standardPractices.indexOf('failover') - 1 / 2;
+      return isOfClients(edit) ? standardPractices.length : firstOfClients - 1 / 2;
     };
     return (
       edits

@@ -5,7 +5,7 @@
  * practice is general advice, such as "use durable queues". This file turns each practice into edits of the user's
  * scenario. A candidate is a list of edits that are tested together.
  */
-import type { WantedValue } from '../../catalog/rules/practice-row.ts';
+import type { PracticeOccasion, WantedValue } from '../../catalog/rules/practice-row.ts';
 import {
   type Prevention,
   type PracticeName,
@@ -58,7 +58,9 @@ export function listPreventions(scenario: Scenario, id: string): readonly Preven
   const ofEquivalents = equivalents
     .flatMap(({ ways }) => ways)
     .filter(({ kind }) => kind !== null && !ofHazard.some((each) => each.kind === kind));
-  return [...ofHazard, ...ofEquivalents].filter(({ kind }) => kind !== 'none');
+  return [...ofHazard, ...ofEquivalents].filter(
+    ({ kind }) => kind === null || !practices[kind].isPlaceholder,
+  );
 }
 
 /** Lists the practices that an event of the causal chain, or an outcome of messages, calls for without any hazard. */
@@ -70,6 +72,13 @@ function listPracticesForCauses({ result }: TriedRun): readonly PracticeName[] {
     practiceNames.filter((name) => practices[name].outcomes?.includes(outcome)),
   );
   return [...new Set([...forChainLinks, ...forOutcomes])];
+}
+
+function listPracticesOn(occasion: PracticeOccasion): readonly PracticeName[] {
+  const rank = (name: PracticeName): number => (practices[name].comesFirst ? 0 : 1);
+  return practiceNames
+    .filter((name) => practices[name].occasion === occasion)
+    .toSorted((a, b) => rank(a) - rank(b));
 }
 
 /**
@@ -88,16 +97,12 @@ export function realisePreventions(
   const leavesUnacked =
     run.result.scorecard.stuck > 0 &&
     scenario.workloads.some((each) => 'leavesUnanswered' in each && each.leavesUnanswered);
-  // The first three always apply, because any hazard can stem from a broker bug, a misspelled name, or an unreplicated
-  // queue behind a shovel or federation link.
   const mainPractices: readonly PracticeName[] = [
-    'patch_release',
-    'existing_name',
-    'upstream_replicas',
+    ...listPracticesOn('always'),
     ...forWorstHazard,
-    ...(onlyLacksDurability(scenario) ? ['durable_queue' as const] : []),
+    ...(onlyLacksDurability(scenario) ? listPracticesOn('lacks_durability') : []),
     ...listPracticesForCauses(run),
-    ...(leavesUnacked ? ['counted_tries' as const] : []),
+    ...(leavesUnacked ? listPracticesOn('leaves_unacked') : []),
   ];
   // A costly change is only offered for the main causes, because a lesser hazard does not justify a migration.
   const isInProportion = ([edit]: Edits): boolean =>
@@ -114,7 +119,7 @@ export function realisePreventions(
       : [];
   });
   const wantedPractices = [
-    ...new Set([...mainPractices, ...forOtherHazards.flat(), 'second_instance' as const]),
+    ...new Set([...mainPractices, ...forOtherHazards.flat(), ...listPracticesOn('last')]),
   ];
   return [
     ...wantedPractices.flatMap((practice) => buildCandidates(practice, ingredients, settingEdits)),

@@ -1,5 +1,5 @@
 /** Lists the safeguards that must come with a higher limit, because some message will exceed the new limit too. */
-import { type PracticeName, practices } from '../../catalog/rules/practices.ts';
+import { practices } from '../../catalog/rules/practices.ts';
 import { endsInSetting } from '../../catalog/rules/setting-purposes.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { listNamedQueues } from '../edits/declarations.ts';
@@ -11,9 +11,9 @@ import { addDeadLetterQueue, hasDeadLetterExchange } from './recipes.ts';
 import { listEdits } from './setting-edits.ts';
 import { isOfPublisher } from './standard-setup.ts';
 
-/** Turns on confirms for the affected publishers, if the edits raise a size limit. */
+/** Turns on confirms, if the edits raise a size limit. Republishing would only repeat an oversized message. */
 export function listConfirms({ scenario, baseline }: Trials, edits: Edits): Edits {
-  if (!edits.some((edit) => needs(edit, 'confirms'))) return [];
+  if (!edits.some((edit) => raises(edit, 'raisesSizeLimit'))) return [];
   const affected = findAffected(scenario, baseline.run);
   return listSites(scenario, [])
     .filter(({ entryName }) => affected.has(entryName))
@@ -23,7 +23,7 @@ export function listConfirms({ scenario, baseline }: Trials, edits: Edits): Edit
 
 /** Gives a dead-letter queue to each queue whose messages get more attempts, and are discarded after the last. */
 export function listDeadLetterQueues(trials: Trials, edits: Edits): Edits {
-  const raised = edits.filter((edit) => needs(edit, 'keep_exhausted'));
+  const raised = edits.filter((edit) => raises(edit, 'addsAttempts'));
   const fixed = raised.length === 0 ? null : trials.apply(listChanges(edits));
   if (fixed === null) return [];
   const { scenario, baseline } = trials;
@@ -45,13 +45,13 @@ export function listDeadLetterQueues(trials: Trials, edits: Edits): Edits {
     .map((edit) => ({ ...edit, recipe: 'dead_letter_queue' }));
 }
 
-/** True if the edit raises a setting of some practice that comes with `companion`. */
-function needs(edit: Edit, companion: PracticeName): boolean {
+/** True if the edit raises a setting of some practice that has this column. */
+function raises(edit: Edit, column: 'raisesSizeLimit' | 'addsAttempts'): boolean {
   return (
     edit.direction !== 'lower' &&
     Object.values(practices).some(
-      ({ comesWith = [], settings = {} }) =>
-        comesWith.includes(companion) &&
+      ({ [column]: applies, settings = {} }) =>
+        applies === true &&
         Object.keys(settings).some((key) => sets(edit, key) || endsInSetting(edit.target, key)),
     )
   );

@@ -15,11 +15,35 @@ test('each practice of the standard setup has a sign, or comes with another', ()
   expect(standardPractices.filter((name) => !practices[name].signs && !companions.has(name))).toEqual([]);
 });
 
-test('the search for a fix compares no name of a practice', () => {
-  const folder = 'sim/fixes/search';
-  const comparison = new RegExp(`\\b(?:practice|name)!? [!=]== '(?:${practiceNames.join('|')})'`, 'g');
-  const found = readdirSync(folder).flatMap(
-    (file) => readFileSync(`${folder}/${file}`, 'utf8').match(comparison) ?? [],
+/** Practices that share their name with a setting, a strategy, a verb or a kind of edit, which the search does name. */
+const HOMONYMS = new Set([
+  'autoheal',
+  'binding',
+  'confirm_timeout',
+  'confirms',
+  'connection_timeout',
+  'consumer',
+  'mirrors',
+  'pause_minority',
+  'reconnect',
+  'retry',
+  'supervisor',
+  'upgrade',
+]);
+
+test('the search for a fix names no practice', () => {
+  const any = `(?:${practiceNames.join('|')})`;
+  const mention = new RegExp(
+    [
+      `'(?:${practiceNames.filter((name) => !HOMONYMS.has(name)).join('|')})'`,
+      `\\b(?:practice|name|part)!? [!=]== '${any}'`,
+      `(?:[pP]ractices|comesWith|precedes)\\??\\.(?:includes|indexOf)\\('${any}'`,
+      `\\b(?:practices|parts)\\.${any}\\b`,
+    ].join('|'),
+    'g',
   );
+  const found = readdirSync('sim/fixes', { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.ts'))
+    .flatMap((file) => readFileSync(`sim/fixes/${file}`, 'utf8').match(mention) ?? []);
   expect(found).toEqual([]);
 });
