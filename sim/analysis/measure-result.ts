@@ -1,4 +1,5 @@
 /** Puts the figures and the verdict of a run together, from the stages before. It traces no cause. */
+import { hashText } from '../kernel/digest.ts';
 import type { Observation } from '../world/records/observation.ts';
 import type { UnsettledEnd } from '../world/records/pending-change.ts';
 import { getVersion } from '../catalog/versions/versions.ts';
@@ -98,7 +99,10 @@ export function measureResult(parts: ResultParts): UnexplainedResult {
     expectations: countExpectations(verdict, judgement, parts.moreFailures.length, ofSeeds),
     scorecard,
     proof: { ...parts.proof, gaps: parts.proof.gaps.map(omitStatement) },
-    ...(parts.stepOutcomes && { steps: parts.stepOutcomes.map(toStepOutcome) }),
+    ...(parts.stepOutcomes && {
+      steps: parts.stepOutcomes.map(toStepOutcome),
+      step_keys: parts.stepOutcomes.map(identifyStep),
+    }),
     duration: parts.durationUs / 1_000_000,
     ...(parts.unsettled && { unsettled: parts.unsettled }),
     work: metrics.work,
@@ -178,9 +182,17 @@ function locateOtherFailure(failure: OtherFailure): FailureFacts {
   }
 }
 
-/** A step goes by the name that the scenario language gives it, which also identifies it in other runs. */
+/** A step goes by the name that the scenario language gives it. */
 function toStepOutcome({ line, time, action, ...outcome }: JudgedStep): StepOutcome {
   return { line, time, step: describeStep(action, null).shown.began, ...outcome };
+}
+
+/** The action is hashed, because a command can hold a password. */
+function identifyStep({ line, action }: JudgedStep): string {
+  const withoutLengths = JSON.stringify(action, (key, value: unknown) =>
+    key.endsWith('Us') ? undefined : value,
+  );
+  return `${line} ${hashText(withoutLengths)}`;
 }
 
 function omitStatement(found: FoundGap): Omit<FoundGap, 'statement'> {

@@ -207,6 +207,8 @@ export interface AnalysedResult extends RunWaitCauses {
   readonly proof: RunProof<Omit<ProofGap, 'sentence'>>;
   /** The steps that ran, in order. Absent from results of real clusters. */
   readonly steps?: readonly StepOutcome[];
+  /** For each of `steps`, a key that is equal for the same step in another run, whenever and however long it acts. */
+  readonly step_keys?: readonly string[];
   /** Virtual seconds up to the drain. */
   readonly duration: number;
   /** What was still changing when the run ended. Absent if it was quiet. */

@@ -13,11 +13,13 @@ export function missesFault(
 
 /** True if a step that took effect in `original` did nothing in `other`, such as a start that overtook its stop. */
 export function disablesStep(
-  other: Pick<AnalysedResult, 'steps'>,
-  original: Pick<AnalysedResult, 'steps'>,
+  other: Pick<AnalysedResult, 'steps' | 'step_keys'>,
+  original: Pick<AnalysedResult, 'steps' | 'step_keys'>,
 ): boolean {
-  const list = ({ steps = [] }: typeof other, outcome: StepOutcome['outcome']): readonly string[] =>
-    steps.flatMap((each) => (each.outcome === outcome ? `${each.line} ${each.step}` : []));
+  const list = (
+    { steps = [], step_keys: keys = [] }: typeof other,
+    outcome: StepOutcome['outcome'],
+  ): readonly string[] => keys.filter((_, nth) => steps[nth]!.outcome === outcome);
   const [effective, idle] = [list(original, 'took_effect'), list(original, 'no_effect')];
   return list(other, 'no_effect').some((step) => effective.includes(step) && !idle.includes(step));
 }

@@ -9,6 +9,8 @@ import { didYouMean } from '../../scenario/text/suggest.ts';
 import { describeRole, isOriginator } from '../../scenario/workload-roles.ts';
 import type { SearchFinding } from './search-findings.ts';
 import { type Groups, groupQueues } from '../../fixes/large-clusters/groups.ts';
+import type { GroupingObstacle } from '../../fixes/large-clusters/obstacles.ts';
+import { GROUPING_OBSTACLES } from '../../output/words/grouping-obstacles.ts';
 import type { FindingFile } from './search.ts';
 import type { Memory } from './memory.ts';
 import { separateOwnFaults } from './own-faults.ts';
@@ -114,8 +116,10 @@ export async function planSearch(
     );
   const scenario = { ...cluster, seed: request.seed ?? read.seed };
   if (racks !== null) checkRacks(racks, scenario);
-  const onObstacle = (reason: string): void =>
-    request.onNote?.(`identical queues are not grouped, because ${reason}; the search may be slow`);
+  const onObstacle = (obstacle: GroupingObstacle): void =>
+    request.onNote?.(
+      `identical queues are not grouped, because ${GROUPING_OBSTACLES[obstacle]}; the search may be slow`,
+    );
   return {
     scenario,
     ownFaults,

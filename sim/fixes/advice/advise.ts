@@ -232,5 +232,5 @@ function recordChanges(context: CureContext, patch: Edits, fixed: Scenario) {
 /** Selects one change that was refused for its cost or by the safety gate, because the user may think of it too. */
 function selectRefused(refused: readonly RefusedFix[]): RefusedFix | null {
   const costly = refused.find(({ objection }) => objection.kind === 'tooCostly');
-  return costly ?? refused.find(({ objection }) => objection.kind !== 'veto') ?? null;
+  return costly ?? refused[0] ?? null;
 }

@@ -20,7 +20,7 @@ import { toScenarioData } from '../edits/reread.ts';
 import { describeClient, type QueueFlow, findFlows } from './flows.ts';
 import { listQueueClasses } from '../trials/affected.ts';
 import { isOriginator } from '../../scenario/workload-roles.ts';
-import { findObstacle } from './obstacles.ts';
+import { findObstacle, type GroupingObstacle } from './obstacles.ts';
 import type { Representatives } from '../edits/representatives.ts';
 
 export interface Groups {
@@ -49,7 +49,7 @@ export function groupQueues(
     needsExpectations?: boolean;
     keptWorkloads?: readonly string[];
     keptQueues?: readonly string[];
-    onObstacle?: (reason: string) => void;
+    onObstacle?: (obstacle: GroupingObstacle) => void;
   } = {},
 ): Groups | null {
   const flows = findFlows(scenario);
@@ -68,7 +68,7 @@ export function groupQueues(
   const draft = obstacle === null ? toScenarioData(scenario) : {};
   const expects = needsExpectations && isMap(draft['expect']) && Object.keys(draft['expect']).length > 0;
   if (obstacle !== null || expects) {
-    onObstacle?.(obstacle ?? 'the expectations of the scenario are about all of them');
+    onObstacle?.(obstacle ?? 'expectations');
     return null;
   }
   const reduced = loadReduced(scenario, draft, flows, kept);

@@ -1,10 +1,6 @@
 /** Finds the settings under which the number of queues and clients matters, so that they must not be grouped. */
-import {
-  COUNT_IS_LIMITED,
-  PLACES_LEADERS,
-  settingRows,
-  SHARE_RESOURCES,
-} from '../../catalog/versions/settings/rows.ts';
+import type { SettingObstacle } from '../../catalog/versions/settings/row.ts';
+import { settingRows } from '../../catalog/versions/settings/rows.ts';
 import { listRoles } from '../../scenario/chaos/action-nodes.ts';
 import { listClusters } from '../../scenario/clusters.ts';
 import { usesDelayPlugin } from '../../scenario/delayed-exchanges.ts';
@@ -12,64 +8,79 @@ import type { ChaosRow, FieldTable, Scenario } from '../../scenario/model.ts';
 import { listOwnHeaders } from '../../scenario/workload-roles.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 
-/** Completes "Queues are not grouped, because …"; null if they can be. */
-export function findObstacle(scenario: Scenario): string | null {
+/** `expectations`: they are about all queues. Only a caller that needs them is kept from grouping by that. */
+export type GroupingObstacle =
+  | SettingObstacle
+  | 'autohealWinner'
+  | 'chosenReplicas'
+  | 'chosenNodes'
+  | 'linkedClusters'
+  | 'hiddenRoutes'
+  | 'delayedMessages'
+  | 'selectiveStep'
+  | 'matrix'
+  | 'expectations';
+
+/** Null if the queues can be grouped. */
+export function findObstacle(scenario: Scenario): GroupingObstacle | null {
   const ofSettings = settingRows.flatMap(([, { preventsGrouping: prevents }]) =>
     prevents && scenario.nodes.some(({ config }) => prevents.when(config)) ? prevents.because : [],
   );
-  const first = obstacles.find(([reason, applies]) => ofSettings.includes(reason) || applies(scenario));
-  return first?.[0] ?? ofSettings[0] ?? null;
+  const first = obstacles.find(
+    ([kind, applies]) => ofSettings.some((each) => each === kind) || applies(scenario),
+  );
+  return first?.[0] ?? null;
 }
 
 /** The smallest default number of replicas of all versions. */
 const USUAL_REPLICAS = 3;
 
-const obstacles: readonly (readonly [reason: string, applies: (scenario: Scenario) => boolean])[] = [
+const obstacles: readonly (readonly [kind: GroupingObstacle, applies: (scenario: Scenario) => boolean])[] = [
   [
-    'autoheal picks its winner by the number of connections',
+    'autohealWinner',
     ({ partitionHandling: handling, nodes }) =>
       nodes[0]?.config.ignoresPartitions !== true &&
       (handling.kind === 'autoheal' ||
         (handling.kind === 'pause_if_all_down' && handling.recover === 'autoheal')),
   ],
   [
-    PLACES_LEADERS,
+    'placedLeaders',
     (scenario) =>
       collectValues(scenario, 'queue-master-locator', 'queue-leader-locator').some(
         (locator) => locator !== 'client-local',
       ),
   ],
-  ['the broker chooses the nodes for replicas', hasChosenReplicas],
+  ['chosenReplicas', hasChosenReplicas],
   [
-    'a proxy or a Kubernetes Service chooses the node for each client',
+    'chosenNodes',
     ({ workloads, statefulSet }) =>
       statefulSet !== undefined || workloads.some(({ via }) => via.some(({ kind }) => kind !== 'node')),
   ],
   [
-    COUNT_IS_LIMITED,
+    'limitedCount',
     ({ topology: { vhosts, users } }) =>
       [...vhosts, ...users].some(({ limits = {} }) => Object.keys(limits).length > 0),
   ],
   [
-    SHARE_RESOURCES,
+    'sharedResources',
     ({ nodes, links, clientLinks }) =>
       nodes.some(({ disk }) => disk.freeBytes !== null) ||
       [...links.slice(1), ...clientLinks.slice(1)].some((link) => link.bandwidthBitsPerSecond !== undefined),
   ],
   [
-    'the scenario has shovels, federation or several clusters',
+    'linkedClusters',
     ({ topology: { parameters, shovels = [] }, nodes }) =>
       parameters.length + shovels.length > 0 || listClusters(nodes).length > 1,
   ],
   [
-    'topic permissions or CC headers affect routing',
+    'hiddenRoutes',
     ({ topology: { topicPermissions = [] }, workloads }) =>
       topicPermissions.length > 0 ||
       workloads.flatMap(listOwnHeaders).some((table) => 'CC' in table || 'BCC' in table),
   ],
-  ['the delayed messages of a node share one table', usesDelayPlugin],
-  ['a step of the scenario may treat them differently', ({ chaos }) => !chaos.every(treatsAllAlike)],
-  ['the scenario has a matrix', ({ matrix }) => Object.keys(matrix).length > 0],
+  ['delayedMessages', usesDelayPlugin],
+  ['selectiveStep', ({ chaos }) => !chaos.every(treatsAllAlike)],
+  ['matrix', ({ matrix }) => Object.keys(matrix).length > 0],
 ];
 
 function hasChosenReplicas(scenario: Scenario): boolean {

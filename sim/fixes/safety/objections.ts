@@ -10,7 +10,6 @@ export interface ObjectionSubjects {
   /** `staysAlone`: a node with an empty disk does not find its cluster again. */
   partitioned: [staysAlone: boolean];
 
-  veto: [veto: { readonly name: string }];
   /** The change lessens the problem, but causes a more serious one. */
   tooCostly: [];
 }

@@ -23,7 +23,7 @@ import { sumOverServices } from './places.ts';
 import { listOpenProblems } from './problems.ts';
 import { measureSize, measureTotals, NO_PROBLEMS } from './sizes.ts';
 import { vetoes } from './vetoes.ts';
-import { type RefusedFix, makeObjection } from '../safety/objections.ts';
+import type { RefusedFix } from '../safety/objections.ts';
 
 interface SearcherOptions {
   readonly meetsFailovers?: boolean;
@@ -150,9 +150,7 @@ export class FixSearcher {
       edits: to.slice(from.length).flat(),
       kind,
     };
-    const veto = vetoes.find(({ ofRuns }) => ofRuns?.(tried));
-    if (veto !== undefined) this.refused.push({ edits: after.edits, objection: makeObjection('veto', veto) });
-    return veto !== undefined;
+    return vetoes.some(({ ofRuns }) => ofRuns?.(tried));
   }
 
   /** False if the plan is not valid, or if the safety gate refuses it. */

@@ -49,7 +49,7 @@ interface TriedMove extends BeforeAndAfter<AnalysedResult> {
 }
 
 interface FixVeto {
-  /** Why a change is refused, as words that follow the name of the change. */
+  /** What the refused change does. It names the veto in the code and its tests, and users never see it. */
   readonly name: string;
   /** Decides before any run. */
   readonly ofOffer?: (offer: OfferedMove) => boolean;

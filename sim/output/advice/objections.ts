@@ -17,7 +17,6 @@ export const describeObjection = createDescriber<ObjectionSubjects>({
       : '';
     return `left the cluster partitioned after the same fault${reason}`;
   },
-  veto: ({ name }) => name,
   tooCostly: () => 'helps, but causes a more serious problem',
 });
 

@@ -140,18 +140,21 @@ describe('a queue is tested in its own right', () => {
 });
 
 test.each([
-  ['cluster_partition_handling: autoheal', 'autoheal'],
-  ['config: { queue_master_locator: min-masters }', 'locator'],
-  ['policies: [{ name: ha, pattern: ".", definition: { ha-mode: exactly, ha-params: 2 } }]', 'replicas'],
-  ['vhosts: [{ name: "/", limits: { max-connections: 30 } }]', 'limited'],
-  ['config: { vm_memory_high_watermark.absolute: 200MB }', 'memory'],
-  ['chaos: [{ at: 5s, kill_client: c7 }]', 'step'],
+  ['cluster_partition_handling: autoheal', 'autohealWinner'],
+  ['config: { queue_master_locator: min-masters }', 'placedLeaders'],
+  [
+    'policies: [{ name: ha, pattern: ".", definition: { ha-mode: exactly, ha-params: 2 } }]',
+    'chosenReplicas',
+  ],
+  ['vhosts: [{ name: "/", limits: { max-connections: 30 } }]', 'limitedCount'],
+  ['config: { vm_memory_high_watermark.absolute: 200MB }', 'sharedResources'],
+  ['chaos: [{ at: 5s, kill_client: c7 }]', 'selectiveStep'],
   ['expect: { messages: { confirmed: "> 300" } }', 'expectations'],
-])('nothing is grouped with %s', (more, word) => {
+])('nothing is grouped with %s', (more, kind) => {
   const reasons: string[] = [];
   const onObstacle = (reason: string): void => void reasons.push(reason);
   expect(groupQueues(load(cluster({ more })), { needsExpectations: true, onObstacle })).toBeNull();
-  expect(reasons).toEqual([expect.stringContaining(word)]);
+  expect(reasons).toEqual([kind]);
 });
 
 test('a numbered workload keeps its first clients', () => {

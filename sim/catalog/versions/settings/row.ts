@@ -45,13 +45,10 @@ export interface BrokerSetting extends SettingStorage {
   readonly isWritten?: (version: Version, config: SettingFields) => boolean;
   /** What the search for fixes may do with it. `never`: it describes the application. */
   readonly fix: SettingFix | 'never';
-  /**
-   * A large cluster is reduced to a few queues and clients, which is wrong if the setting counts or compares them.
-   * `because` completes "Queues are not grouped, because …".
-   */
+  /** A large cluster is reduced to a few queues and clients, which is wrong if the setting counts or compares them. */
   readonly preventsGrouping:
     | false
-    | { readonly because: string; readonly when: (config: SettingFields) => boolean };
+    | { readonly because: SettingObstacle; readonly when: (config: SettingFields) => boolean };
 }
 
 type FieldDefault<Value> = Value | ((series: BrokerVersion) => Value);
@@ -104,3 +101,6 @@ export function storeWith<Value>(
     },
   };
 }
+
+/** How a setting makes the number of queues or clients matter. */
+export type SettingObstacle = 'placedLeaders' | 'limitedCount' | 'sharedResources';

@@ -31,10 +31,6 @@ const STILL_USED = 'because clients still use the feature';
 /** A reason for each direction of a change. */
 export const either = (higher: string, lower: string) => ({ higher, lower, any: TO_DEFAULT });
 
-export const PLACES_LEADERS = 'a locator places each leader depending on the other queues';
-export const COUNT_IS_LIMITED = 'the number of queues or connections is limited';
-export const SHARE_RESOURCES = 'all queues share limited memory, disk space or bandwidth';
-
 /** `rabbitmq.conf` has no word for "never". A year is longer than any experiment. */
 const YEAR_MS = 31_536_000_000;
 const LOWEST_DEFAULT_WATERMARK = 0.4;
@@ -123,7 +119,7 @@ export const BROKER_SETTINGS = {
     since: '3.6.0',
     fix: { tries: 'default', reason: TO_DEFAULT },
     preventsGrouping: {
-      because: PLACES_LEADERS,
+      because: 'placedLeaders',
       when: (config) => config.queueMasterLocator !== 'client-local',
     },
   },
@@ -133,7 +129,7 @@ export const BROKER_SETTINGS = {
     since: '3.10.0',
     fix: { tries: 'default', reason: TO_DEFAULT },
     preventsGrouping: {
-      because: PLACES_LEADERS,
+      because: 'placedLeaders',
       when: (config) => config.queueLeaderLocator !== 'client-local',
     },
   },
@@ -253,7 +249,7 @@ export const BROKER_SETTINGS = {
       purpose: 'room',
     },
     preventsGrouping: {
-      because: SHARE_RESOURCES,
+      because: 'sharedResources',
       when: ({ vmMemoryHighWatermark: limit }) =>
         limit.kind === 'relative' && limit.share < LOWEST_DEFAULT_WATERMARK,
     },
@@ -267,7 +263,7 @@ export const BROKER_SETTINGS = {
       purpose: 'room',
     },
     preventsGrouping: {
-      because: SHARE_RESOURCES,
+      because: 'sharedResources',
       when: (config) => config.vmMemoryHighWatermark.kind === 'absolute',
     },
   },
@@ -322,7 +318,7 @@ export const BROKER_SETTINGS = {
     ...inField('clusterQueueLimit', countOrInfinity),
     since: '3.13',
     fix: { tries: 'higher', reason: BELOW_LIMIT, purpose: 'limit' },
-    preventsGrouping: { because: COUNT_IS_LIMITED, when: (config) => config.clusterQueueLimit !== undefined },
+    preventsGrouping: { because: 'limitedCount', when: (config) => config.clusterQueueLimit !== undefined },
   },
   cluster_exchange_limit: {
     ...inField('clusterExchangeLimit', countOrInfinity),
