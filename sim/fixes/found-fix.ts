@@ -7,7 +7,7 @@ import type { Scenario } from '../scenario/model.ts';
 import type { AdviceDiff } from '../analysis/result/answer.ts';
 import type { AdviceStep, StepEffect, StepTable } from '../analysis/result/advice-steps.ts';
 import type { AnalysedResult } from '../analysis/result/result.ts';
-import type { BeforeAndAfter, ClaimedMeasure, RunWithScorecard } from '../analysis/result/claim.ts';
+import type { BeforeAndAfter, RunWithScorecard } from '../analysis/result/claim.ts';
 import type { CaseSubject } from './trials/case-subject.ts';
 import type { CatalogInstruction } from '../catalog/rules/instructions.ts';
 import type { Edits } from './edits/edit.ts';
@@ -18,7 +18,8 @@ import type { RefusedFix } from './safety/objections.ts';
 import type { Representatives } from './edits/representatives.ts';
 import type { RunProblem } from '../analysis/result/problems.ts';
 import type { ScopedEdits } from './edits/scoped-edits.ts';
-import type { ScorecardColumn } from '../analysis/result/scorecard-columns.ts';
+import type { ScoredKind } from './measures/scored-kinds.ts';
+import type { SummedKind } from '../analysis/result/problem-order.ts';
 import type { TriedRun } from './trials/trials.ts';
 import type { TriedVariation } from '../analysis/result/measured-run.ts';
 import type { UnconvertibleQueues } from './candidates/to-quorum.ts';
@@ -57,7 +58,7 @@ export interface FoundAdvice extends FixScope {
   /** True if the run has no problem that calls for a change. */
   readonly isMinor: boolean;
   /** Without a patch: the worst problem, which none of the tested changes has prevented. */
-  readonly uncured: { readonly column: ScorecardColumn; readonly record: RunWithScorecard } | null;
+  readonly uncured: { readonly kind: ScoredKind; readonly record: RunWithScorecard } | null;
 
   /** The number of different changes that were tested. */
   readonly tried: number;
@@ -155,8 +156,8 @@ export interface TestedChoice extends BeforeAndAfter<AnalysedResult> {
   readonly intents: readonly Intent[];
   /** The chosen values come before their companions. */
   readonly edits: ScopedEdits;
-  /** The figure that it is for, and those that it makes worse. */
-  readonly figures: readonly StepFigure[];
+  /** The problem that it is for. */
+  readonly kind: SummedKind;
   /** The run that has called for it; null if it is the user's. */
   readonly neededBy: CaseSubject | null;
   readonly effects: readonly MeasuredEffect[];
@@ -165,9 +166,6 @@ export interface TestedChoice extends BeforeAndAfter<AnalysedResult> {
   readonly command: string;
 }
 
-/** `expectations` counts the failed ones. `other_metric` is a figure without a column, such as latency. */
-export type StepFigure = ClaimedMeasure | 'expectations' | 'other_metric';
-
 export interface FixEvidence {
   readonly runs: readonly (Omit<OtherRun, 'fault'> & { readonly fault: CaseSubject })[];
   /** True if a run as written has parked messages that are not poison. */
@@ -175,7 +173,7 @@ export interface FixEvidence {
 }
 
 export interface CheckedRuns {
-  readonly column: ScorecardColumn;
+  readonly kind: ScoredKind;
   readonly held: readonly RunWithScorecard[];
   /** The number of all other runs. */
   readonly total: number;
@@ -183,7 +181,7 @@ export interface CheckedRuns {
 
 /** A substantial problem that is left with the whole patch, in the run that shows it best. */
 export interface Remainder extends RecordedRun {
-  readonly measure: ClaimedMeasure;
+  readonly kind: ScoredKind;
   /** Null for the user's own run. */
   readonly subject: CaseSubject | null;
   /** False if its counts say little about the user's traffic. */

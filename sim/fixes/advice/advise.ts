@@ -21,7 +21,7 @@ import { needsFix } from '../measures/needs-fix.ts';
 import { createPatch } from '../patch-file/patch.ts';
 import { showPatch } from '../patch-file/show-patch.ts';
 import type { Steps, TriedRun } from '../trials/trials.ts';
-import { findRemainders, findCheckedRuns, findUncured } from './remainders.ts';
+import { findRemainders, findCheckedRuns, findUncured, isCovered } from './remainders.ts';
 import { type PairedRuns, compareCases, returnsWithFault, collectEvidence } from './evidence.ts';
 import { compareFixed } from './fixed-problems.ts';
 import { measureSteps } from './step-effects.ts';
@@ -34,6 +34,7 @@ import type { RefusedFix } from '../safety/objections.ts';
 import { extendEdits, scopeEdits } from '../edits/scoped-edits.ts';
 import { isIdempotent, isSubscriber } from '../../scenario/workload-roles.ts';
 import { listUnconvertible } from '../candidates/to-quorum.ts';
+import { isScored } from '../measures/scored-kinds.ts';
 import { testChoices } from './choices.ts';
 
 /** Null if nothing went wrong and there is nothing to say. */
@@ -119,11 +120,11 @@ function* testPatch(
       after: pair.after.run.result,
     })),
     evidence: collectEvidence(context, others),
-    checked: findCheckedRuns(context, others, (main && findProblemColumn(main.kind)) ?? 'lost'),
+    checked: findCheckedRuns(context, others, main && isScored(main.kind) ? main.kind : 'lost'),
     remainders,
     onlyMoves,
     leavesCause,
-    isAboutMetric: rows.some(({ steps: [{ need } = {}] }) => need && !findProblemColumn(need.kind)),
+    isAboutMetric: rows.some(({ steps: [{ need } = {}] }) => need && !isScored(need.kind)),
     isCutOff: isCutOff(userRuns.after.run.result),
     isUnproven: others.length === 0 && cases.others.length > 0,
     isAudited: searcher.gate.isAudited(edits),
@@ -176,8 +177,7 @@ function* listRemains(context: CureContext, compared: readonly PairedRuns[]): St
     .map((kind) => ({ kind, isPresent: false, isTolerated: (size: number) => size === 0 }));
   const remainders = yield* findRemainders(context, compared, [...limits, ...unlimited]);
   const open = limits.filter(
-    (limit) =>
-      isFailure(limit) && !remainders.some(({ measure }) => measure === findProblemColumn(limit.kind)),
+    (limit) => isFailure(limit) && !(isScored(limit.kind) && isCovered(limit.kind, remainders)),
   );
   const failing: FixCase[] = [];
   for (const each of hardening?.faults ?? [])

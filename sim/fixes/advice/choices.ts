@@ -1,10 +1,9 @@
 /** Measures the tested values that are left for the user to choose, because they change what the application does. */
-import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { findIntent, identifyEdit } from '../edits/edit.ts';
 import { type CureStep, listMoves } from '../search/choose-steps.ts';
 import type { Steps } from '../trials/trials.ts';
-import { type CureContext, formatEdits, listPatchedMoves, recordRun, toStepFigure } from './context.ts';
+import { type CureContext, formatEdits, listPatchedMoves, recordRun } from './context.ts';
 import { compareRuns } from './step-effects.ts';
 import { hasLightTraffic } from './worse-run.ts';
 import type { Intent } from '../../catalog/rules/setting-purposes.ts';
@@ -52,7 +51,6 @@ function* testChoice(
   const baseEditIds = searcher.complete(base).map(identifyEdit);
   const edits = searcher.complete(plan).filter((edit) => !baseEditIds.includes(identifyEdit(edit)));
   if (before === null || after === null || edits.length === 0) return undefined;
-  const { worse } = compareScorecards([before.run.result.scorecard], [after.run.result.scorecard]);
   const isOwn = each.check === 'same_fault' && !each.judge;
   // The chosen values come before their companions, because the sentence opens with what they replace.
   const chosen = new Set(listMoves(choices).flatMap((move) => move.map(({ target }) => target)));
@@ -71,7 +69,7 @@ function* testChoice(
   return {
     intents: listIntents(choices),
     edits: scopeEdits(ordered, context.reduced?.extend),
-    figures: [...new Set([toStepFigure(kind, before), ...worse])],
+    kind,
     before: before.run.result,
     after: after.run.result,
     neededBy: isOwn ? null : each.subject,

@@ -1,6 +1,5 @@
 /** Defines the context in which a fix is measured, and records its edits and runs so that users can repeat them. */
 import type { RunWithScorecard } from '../../analysis/result/claim.ts';
-import type { SummedKind } from '../../analysis/result/problem-order.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { AdviceOptions } from './advice-options.ts';
 import type { Plan } from '../candidates/complete.ts';
@@ -10,8 +9,7 @@ import type { FoundCure } from '../search/cure.ts';
 import { listMoves } from '../search/choose-steps.ts';
 import type { ScenarioReduction } from '../search/reduction.ts';
 import type { ChangeWriter, Trial, TriedRun } from '../trials/trials.ts';
-import { findProblemColumn } from '../../analysis/result/problem-column.ts';
-import type { StepFigure, TestedPatch } from '../found-fix.ts';
+import type { TestedPatch } from '../found-fix.ts';
 import { listScopedChanges, scopeEdits } from '../edits/scoped-edits.ts';
 
 export interface CureContext {
@@ -60,10 +58,4 @@ export function recordRun(
     scorecard,
     command: representatives ? '' : command({ overrides: plainOverrides, matrix }, seed),
   };
-}
-
-/** The figure of a result that shows a total of the search. */
-export function toStepFigure(kind: SummedKind, { run }: Trial): StepFigure {
-  if (kind === 'lost' && run.result.scorecard.lost === 0) return 'at_stake';
-  return kind === 'expectations' ? kind : (findProblemColumn(kind) ?? 'other_metric');
 }

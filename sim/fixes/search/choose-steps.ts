@@ -6,7 +6,7 @@ import { practices } from '../../catalog/rules/practices.ts';
 import { type SummedKind, listGraver, failureKinds } from '../../analysis/result/problem-order.ts';
 import { measureProblem } from '../../analysis/result/problems.ts';
 import { listWaitCauses, listWaitingWorkloads } from '../../analysis/result/wait-cause.ts';
-import { isSubstantial } from '../../analysis/result/substantial.ts';
+import { isSubstantialSize } from '../measures/scored-kinds.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
 import type { Plan } from '../candidates/complete.ts';
@@ -210,7 +210,7 @@ export class StepChooser {
       (other) =>
         compareStep(other, before[other], after[other]) > 0 &&
         // A short outage is ignored, as the cost of a retry. So is latency in other cases: it varies with the seed.
-        (other !== 'wait' || isSubstantial('outage', after[other])) &&
+        (other !== 'wait' || isSubstantialSize('wait', after[other])) &&
         (other !== 'late' || each === this.searcher.own),
     );
   }

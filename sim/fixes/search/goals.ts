@@ -2,7 +2,6 @@
 import { SECOND_US } from '../../time.ts';
 import { type SummedKind, failureKinds, summedKinds } from '../../analysis/result/problem-order.ts';
 import { hasBacklog } from '../../analysis/result/problems.ts';
-import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { isUpperLimit } from '../../analysis/checks/expect-columns.ts';
 import { satisfies } from '../../analysis/checks/expect-metrics.ts';
 import { listFaults } from '../../runs/fault-lengths.ts';
@@ -12,6 +11,7 @@ import { listGreedyConsumers, MANY_REDELIVERIES } from '../candidates/prefetch-l
 import { isLargeRun, needsFix } from '../measures/needs-fix.ts';
 import { measurePlannedRetries } from '../measures/planned-retries.ts';
 import { DETECTED_OUTAGE_S, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
+import { isSubstantialSize } from '../measures/scored-kinds.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { listOpenProblems } from './problems.ts';
 import { measureTotals } from './sizes.ts';
@@ -140,13 +140,6 @@ function isQuick(seconds: number): boolean {
 /** True if the wait has halved, and is as short as heartbeats make it. Shortening it further would take code. */
 function isDetected(seconds: number, writtenSeconds: number): boolean {
   return seconds <= Math.min(DETECTED_OUTAGE_S, writtenSeconds / 2);
-}
-
-function isSubstantialSize(kind: SummedKind, size: number, countsAny: boolean): boolean {
-  if (kind === 'wait' || kind === 'late') return isSubstantial('outage', size);
-  if (kind === 'redelivered') return isSubstantial(kind, size);
-  const column = findProblemColumn(kind);
-  return column === undefined ? size > 0 : isSubstantial(column, size, countsAny);
 }
 
 /** Returns a test for the upper limit that `expect` puts on the total. Undefined if it has none. */

@@ -1,9 +1,8 @@
 /** Reads from the service graph at which service some damage began, and how large it is there. */
 import { type JobOutcome, jobOutcomes } from '../../analysis/result/job-outcomes.ts';
-import type { SummedKind } from '../../analysis/result/problem-order.ts';
+import { findSummedKind, type SummedKind } from '../../analysis/result/problem-order.ts';
 import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { type OwnDamage, type ServiceNode, sumDamage } from '../../analysis/result/services.ts';
-import { getColumn } from '../../analysis/scorecard/scorecard.ts';
 import type { DamageGoal } from './goals.ts';
 import { measureOwnLateness, measureWait } from './sizes.ts';
 
@@ -38,7 +37,8 @@ function measureNode(result: AnalysedResult, node: ServiceNode, kind: SummedKind
 /** Lists the damage that began at a service, without messages whose consumer the scenario itself stops. */
 function listOwnDamage({ own }: Pick<ServiceNode, 'own'>, kind: SummedKind): readonly OwnDamage[] {
   return own.filter(
-    ({ outcome, reason }) => isJobOutcome(outcome) && getColumn(outcome) === kind && reason !== 'unattended',
+    ({ outcome, reason }) =>
+      isJobOutcome(outcome) && findSummedKind(outcome) === kind && reason !== 'unattended',
   );
 }
 

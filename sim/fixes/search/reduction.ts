@@ -6,6 +6,7 @@ import { SECOND_US } from '../../time.ts';
 import { isUnfinished } from '../../analysis/result/ordering.ts';
 import { type SummedKind, failureKinds } from '../../analysis/result/problem-order.ts';
 import type { AnalysedResult } from '../../analysis/result/result.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 import { countColumns } from '../../analysis/result/scorecard-columns.ts';
 import { selectAdverse } from '../../analysis/problems/problem.ts';
 import { findScenarioObstacle } from '../../engine/run/fast-forward/obstacles.ts';
@@ -187,7 +188,7 @@ export function scaleLimits(
 }
 
 function isCount(kind: SummedKind): boolean {
-  return countColumns.some((column) => column === kind);
+  return countColumns.some((column) => column === findProblemColumn(kind));
 }
 
 /** True if an operator would find the same state, with messages in the same queues. One plan then recovers both. */

@@ -5,7 +5,7 @@
 import { wasNeverPublished } from '../../analysis/result/job-outcomes.ts';
 import type { DamageSign } from '../../catalog/rules/practice-row.ts';
 import type { SummedKind } from '../../analysis/result/problem-order.ts';
-import { isSubstantial } from '../../analysis/result/substantial.ts';
+import { isSubstantialSize } from '../measures/scored-kinds.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
 import { isSilentFault } from '../../scenario/chaos/traits.ts';
@@ -52,7 +52,7 @@ export function readSigns(
   const isWaitCause = (isFailover || isSilent) && is(...WAIT_CAUSES);
   const waiting = listHitServices(result, {
     kind: 'wait',
-    isTolerated: kind === 'wait' ? damage.isTolerated : (size) => !isSubstantial('outage', size),
+    isTolerated: kind === 'wait' ? damage.isTolerated : (size) => !isSubstantialSize('wait', size),
   }).flatMap(({ workloads }) => workloads);
   const repeating = is('duplicates') ? listRepeating(result, damage) : [];
   return {

@@ -1,7 +1,11 @@
 /** Words the tested values that are left for the user to choose, because they change what the application does. */
 import { capitalise, formatNumber, list } from '../../text/phrases.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
-import type { FixScope, FoundAdvice, StepFigure, TestedChoice } from '../../fixes/found-fix.ts';
+import type { FixScope, FoundAdvice, TestedChoice } from '../../fixes/found-fix.ts';
+import type { ClaimedMeasure } from '../../analysis/result/claim.ts';
+import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
+import { isOnlyAtStake } from '../../fixes/measures/scored-kinds.ts';
 import { contrastScorecards } from '../scorecard/scorecard-words.ts';
 import { describeEffect, instruct } from './step-table.ts';
 import { describeReduction, nameCase } from './case-names.ts';
@@ -26,7 +30,9 @@ export function describeChoices(
 
 function describeChoice(scope: FixScope, choice: TestedChoice) {
   const { intents, edits, neededBy, effects, set } = choice;
-  const contrasts = choice.figures.map((figure) => contrastRuns(choice, figure)).filter(Boolean);
+  const contrasts = listFigures(choice)
+    .map((figure) => contrastRuns(choice, figure))
+    .filter(Boolean);
   const ownPlace = scope.reduction ? describeReduction(scope.reduction) : 'in this run';
   const figures = `${neededBy ? `with ${nameCase(neededBy)}` : ownPlace}: ${contrasts.join(', ')}`;
   const instruction = `Unless you need the current ${list(intents)}, ${toLowerStart(instruct(scope, edits))}`;
@@ -39,6 +45,16 @@ function describeChoice(scope: FixScope, choice: TestedChoice) {
       set,
     },
   };
+}
+
+/** `expectations` counts the failed ones. `other_metric` is a figure without a column, such as latency. */
+type StepFigure = ClaimedMeasure | 'expectations' | 'other_metric';
+
+/** The figure that a choice is for, and those that it makes worse. */
+function listFigures({ kind, before, after }: TestedChoice): readonly StepFigure[] {
+  const { worse } = compareScorecards([before.scorecard], [after.scorecard]);
+  const figure = kind === 'expectations' ? kind : (findProblemColumn(kind) ?? 'other_metric');
+  return [...new Set<StepFigure>([isOnlyAtStake(before.scorecard, kind) ? 'at_stake' : figure, ...worse])];
 }
 
 /** Formats a figure before and after a change: `lost 70 → 0`. */

@@ -9,6 +9,7 @@ import { describeWayOut } from '../words/unavoidable-hazards.ts';
 import { findColumnHazards } from '../../analysis/problems/unavoidable-hazards.ts';
 import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
 import { findText } from '../single-run/fill-in-texts.ts';
+import { getKindColumn, isOnlyAtStake } from '../../fixes/measures/scored-kinds.ts';
 import { getNarration } from './trial-narration.ts';
 import { joinPresent } from '../words/prose.ts';
 import { nameAmount } from '../scorecard/scorecard-table.ts';
@@ -27,9 +28,10 @@ const ENDINGS: Readonly<Record<BadEnding, string>> = {
 const CAUSE_CHARACTERS_MAX = 140;
 
 export function claimRemainder(remainder: Remainder): Claim {
-  const { measure, subject, origin, run, record } = remainder;
+  const { kind, subject, origin, run, record } = remainder;
+  const measure = isOnlyAtStake(run.result.scorecard, kind) ? 'at_stake' : getKindColumn(kind);
   const name = subject === null ? 'this run' : nameCase(subject);
-  const outcome = describeOutcome(remainder);
+  const outcome = describeOutcome(remainder, measure);
   const wayOut = findWayOut(run, measure);
   const text =
     origin === 'left' ? `${capitalise(name)} still ${outcome}.` : `With the fix, ${name} ${outcome}.`;
@@ -41,7 +43,8 @@ export function claimRemainder(remainder: Remainder): Claim {
 }
 
 /** The JSON's claim of how many other runs are free of the main problem. */
-export function claimChecked({ column, held, total }: CheckedRuns): Claim {
+export function claimChecked({ kind, held, total }: CheckedRuns): Claim {
+  const column = getKindColumn(kind);
   const outcome = column === 'ends' ? 'a working cluster at the end' : nameAmount('no', column);
   const text = `${formatNumber(held.length)} of ${formatCounted(total, 'other run')} of the fix had ${outcome}.`;
   return createClaim('checked', text, column, held);
@@ -50,7 +53,8 @@ export function claimChecked({ column, held, total }: CheckedRuns): Claim {
 /** Writes `Remains` for a search that has found no fix. */
 export function claimUncured({ run, uncured }: FoundAdvice): readonly Claim[] {
   if (uncured === null) return [];
-  const { column, record } = uncured;
+  const { kind, record } = uncured;
+  const column = getKindColumn(kind);
   const text = joinPresent(
     'No tested change prevents this.',
     findWayOut(run, column) || quoteCause(run, column),
@@ -76,7 +80,7 @@ function quoteCause(run: TriedRun, measure: ClaimedMeasure): string {
 }
 
 /** Words the damage: `loses 3 messages`. Counts are omitted at another rate, where they would mislead. */
-function describeOutcome({ run, measure, hasOwnTraffic }: Remainder): string {
+function describeOutcome({ run, hasOwnTraffic }: Remainder, measure: ClaimedMeasure): string {
   const { scorecard, services } = run.result;
   const value = readMeasure(scorecard, measure);
   const hit = nameStillHit(services, scorecard, measure);
