@@ -6,6 +6,7 @@ import { type Pausing, finishWork } from '../fixes/trials/perform-steps.ts';
 import type { NarratedRun, ScenarioRun } from '../output/scenario-run.ts';
 import { describeRun, type SearchOutcome } from '../output/describe-run.ts';
 import { type FixFinderOptions, findFixInSteps } from '../fixes/find-fix.ts';
+import type { FoundFix } from '../fixes/found-fix.ts';
 import { describeFix } from '../output/advice/describe-fix.ts';
 import { focusDiagnosis } from '../analysis/diagnosis/focus-diagnosis.ts';
 import type { RecoveryPlan } from '../analysis/result/recovery.ts';
@@ -14,6 +15,8 @@ import { describeRecoveryPlan } from '../output/recovery/describe-plan.ts';
 export interface RemedyOptions extends Omit<FixFinderOptions, 'onRecovery'> {
   /** Gets the way out of a bad ending, before the search for a fix begins. */
   readonly onRecovery?: ((plan: RecoveryPlan) => void) | undefined;
+  /** Gets the fix as data, for a caller that makes further runs with it. */
+  readonly onFix?: (fix: FoundFix) => void;
   /** Function that runs a scenario; `simulate` if absent. */
   readonly runScenario?: (scenario: Scenario, options: SimulateOptions) => ScenarioRun;
 }
@@ -52,6 +55,7 @@ export function* searchInSteps(
       onRecovery: onRecovery && ((plan) => onRecovery(describeRecoveryPlan(plan))),
     },
   );
+  if (fix) options.onFix?.(fix);
   return fix ? describeFix(fix) : {};
 }
 

@@ -1,7 +1,6 @@
-/** Searches for the fewest changes with which the failed cells pass, and says which of them do. */
+/** Searches for the fewest changes with which the failed cells pass, and finds out which of them do. */
 import { parse } from 'yaml';
-import type { Advice } from '../../analysis/result/answer.ts';
-import { formatCounted, list, listFew } from '../../text/phrases.ts';
+import type { FoundAdvice, FoundFix } from '../../fixes/found-fix.ts';
 import type { AsyncFeature, Rounds } from '../../runner/rounds.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
 import { createReader } from '../../fixes/edits/reread.ts';
@@ -12,17 +11,16 @@ import { findWorstFailure } from './failure-order.ts';
 import type { GridCell } from './grid-cell.ts';
 import { SurvivalCheck } from './survival-check.ts';
 import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
-import { unavoidableHazards } from '../../analysis/problems/unavoidable-hazards.ts';
 import { findRelease } from '../../scenario/series.ts';
 import { type GridSearchOptions, listGridFailures } from './grid-failures.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { CuredFailures, JudgedFailure } from '../../fixes/cure-failures.ts';
-import { adviseOnHazard } from '../../output/words/unavoidable-hazards.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
-import { describeFoundAdvice } from '../../output/advice/describe-advice.ts';
 
-interface JudgedFix {
+export interface JudgedFix {
+  /** The number of cells that fail without the fix. */
+  readonly failedCount: number;
   /** With the fix. */
   readonly scenario: Scenario;
   /** The cells that still fail for a reason that the setup could avoid, the worst first. */
@@ -33,60 +31,61 @@ interface JudgedFix {
   readonly hazards: readonly UnavoidableHazardName[];
 }
 
-const NONE_FOUND = 'No change was found with which a failed cell passes.';
+export type GridFix =
+  | { readonly kind: 'found'; readonly advice: FoundAdvice; readonly judged: JudgedFix }
+  /** Another setting would only change the odds of these hazards. */
+  | {
+      readonly kind: 'unavoidable';
+      readonly hazards: readonly UnavoidableHazardName[];
+      readonly release: ReturnType<typeof findRelease>;
+    }
+  /** No change makes a failed cell pass. */
+  | { readonly kind: 'none' };
 
-/**
- * `coverage` says how the failed cells fare with the change. Null if no cell has failed. `others` have to pass too, and
- * the advice quotes the first of them.
- */
+/** Null if no cell has failed. `others` have to pass too, and the advice quotes the first of them. */
 export async function* findGridFix(
   check: SurvivalCheck,
   options: GridSearchOptions,
   others: readonly JudgedFailure<ScenarioRun>[] = [],
-): AsyncFeature<Advice | null> {
+): AsyncFeature<GridFix | null> {
   const avoidable = check.failedCells.filter(({ failures }) =>
     failures.some(({ hazards }) => hazards.length === 0),
   );
-  if (avoidable.length === 0) return adviseOnHazards(check);
+  if (avoidable.length === 0) return findUnavoidable(check);
   // Loaded on demand, because passing tests do not need it.
   const { cureFailures } = await import('../../fixes/cure-failures.ts');
   const failures = listGridFailures(check, avoidable, options);
-  return yield* adviseOnCells(
+  return yield* judgeOnCells(
     check,
     yield* cureFailures({ ...failures, failed: [...others, ...failures.failed] }),
   );
 }
 
-/** A value that is the user's to choose is named with the change, because the cells only pass with both. */
-function* adviseOnCells(check: SurvivalCheck, cured: CuredFailures<ScenarioRun> | null): Rounds<Advice> {
-  const found = cured && (yield* cured.advise());
-  const advice = found && describeFoundAdvice(found);
-  const judged = advice && (yield* judgeFix(check, { ...advice, ...advice.choice }));
-  if (advice === null || judged === null || judged.remaining.length === check.failedCells.length)
-    return toUntestedAdvice(NONE_FOUND);
-  const choice = advice.kind === 'choice' ? '' : (advice.choice?.sentence ?? '');
-  return {
-    ...advice,
-    sentence: `${advice.sentence} ${choice}`.trim(),
-    coverage: describeJudgement(check, judged),
-  };
+/** The cells are judged with the values that are the user's to choose, because they may only pass with those. */
+function* judgeOnCells(check: SurvivalCheck, cured: CuredFailures<ScenarioRun> | null): Rounds<GridFix> {
+  const advice = cured && (yield* cured.advise());
+  const judged = advice && (yield* judgeFix(check, advice.choices.at(-1)?.set ?? advice.patch?.set ?? []));
+  return advice === null || judged === null || judged.remaining.length === check.failedCells.length
+    ? { kind: 'none' }
+    : { kind: 'found', advice, judged };
 }
 
 /**
- * How the failed cells fare with `advice`, the fix for the run as written; empty if there is nothing to say. If it
- * leaves some, one fix for them and that run is returned instead, provided that it passes more cells, and that run
- * too.
+ * How the failed cells fare with `set`, the fix for the run as written; null if there is nothing to say. If it leaves
+ * some, one fix for them and that run is returned instead, provided that it passes more cells, and that run too.
  */
 export async function* extendFixToGrid(
   check: SurvivalCheck,
-  advice: Advice,
+  set: FoundFix['set'],
   seed: number,
   options: GridSearchOptions,
-): AsyncFeature<Advice | string> {
-  const judged = check.failedCells.length === 0 ? null : yield* judgeFix(check, advice);
-  if (judged === null) return '';
-  const judgement = describeJudgement(check, judged);
-  if (judged.remaining.length === 0) return judgement;
+): AsyncFeature<
+  Extract<GridFix, { kind: 'found' }> | { readonly kind: 'kept'; readonly judged: JudgedFix } | null
+> {
+  const judged = check.failedCells.length === 0 ? null : yield* judgeFix(check, set);
+  if (judged === null) return null;
+  const kept = { kind: 'kept', judged } as const;
+  if (judged.remaining.length === 0) return kept;
   const written = {
     name: 'the scenario as written',
     seed,
@@ -94,11 +93,10 @@ export async function* extendFixToGrid(
     judge: judgeAsWritten,
   };
   const wider = yield* findGridFix(check, options, [written]);
-  const whole = wider && { ...wider, ...wider.choice };
-  const left = whole && (yield* judgeFix(check, whole));
-  if (left === null || left.remaining.length >= judged.remaining.length) return judgement;
-  const [run] = yield* runSeeds([left.scenario], () => seed);
-  return run && judgeAsWritten(left.scenario, run).length === 0 ? wider! : judgement;
+  if (wider?.kind !== 'found' || wider.judged.remaining.length >= judged.remaining.length) return kept;
+  const { scenario } = wider.judged;
+  const [run] = yield* runSeeds([scenario], () => seed);
+  return run && judgeAsWritten(scenario, run).length === 0 ? wider : kept;
 }
 
 function judgeAsWritten(
@@ -111,30 +109,19 @@ function judgeAsWritten(
     .flatMap<ScorecardColumn | null>((columns) => (columns.length > 0 ? columns : [null]));
 }
 
-/** Another setting would only change the odds of these hazards. */
-function adviseOnHazards({ failedCells, plan }: SurvivalCheck): Advice | null {
-  const names = [
-    ...new Set(failedCells.flatMap(({ failures }) => failures.flatMap(({ hazards }) => hazards))),
+function findUnavoidable({ failedCells, plan }: SurvivalCheck): GridFix | null {
+  const hazards = [
+    ...new Set(failedCells.flatMap(({ failures }) => failures.flatMap((each) => each.hazards))),
   ];
-  if (names.length === 0) return null;
-  const sentences = names.map((name) => adviseOnHazard(name, findRelease(plan.scenario)));
-  const allowsLoss = names.some((name) => unavoidableHazards[name].lossCause !== undefined);
-  const purpose = allowsLoss ? 'To allow these lost messages' : 'To live with it';
-  return toUntestedAdvice(`${sentences.join(' ')} ${purpose}, expect "accept: [${names.join(', ')}]".`);
+  return hazards.length === 0 ? null : { kind: 'unavoidable', hazards, release: findRelease(plan.scenario) };
 }
 
-function toUntestedAdvice(sentence: string): Advice {
-  return { sentence, gain: '', price: '', lines: [], command: '' };
-}
-
-/** Null unless the advice changes the setup. An operator's step belongs to one run. */
-function* judgeFix(check: SurvivalCheck, advice: Advice): Rounds<JudgedFix | null> {
+/** Null unless `set` changes the setup. An operator's step belongs to one run. */
+function* judgeFix(check: SurvivalCheck, set: FoundFix['set']): Rounds<JudgedFix | null> {
   const { plan, failedCells, coverage } = check;
   const { source, matrix } = plan.scenario;
-  const changes = (advice.set ?? [])
-    .map((each) => parseOverride(each))
-    .filter(([path]) => !/^chaos\b/.test(path));
-  if (changes.length === 0 || advice.kind === 'repair') return null;
+  const changes = set.map((each) => parseOverride(each)).filter(([path]) => !/^chaos\b/.test(path));
+  if (changes.length === 0) return null;
   const overrides = [...(source.overrides ?? []), ...changes];
   // The values of a matrix are set last, so they would undo a change of their own paths.
   const cellValues = changes.filter(([path]) => path in matrix).map(([path, value]) => [path, parse(value)]);
@@ -156,6 +143,7 @@ function* judgeFix(check: SurvivalCheck, advice: Advice): Rounds<JudgedFix | nul
     (_, nth) => failures[nth]?.some(({ hazards }) => hazards.length === 0) ?? true,
   );
   return {
+    failedCount: failedCells.length,
     scenario,
     remaining,
     unavoidable: failedCells.filter((cell, nth) => !remaining.includes(cell) && failures[nth]!.length > 0),
@@ -170,27 +158,4 @@ function* runSeeds(
   const runs: (ScenarioRun | null)[] = [];
   yield { scenarios, getSeed, onRun: (_, run) => void runs.push(run) };
   return runs;
-}
-
-function describeJudgement(
-  { failedCells: { length } }: SurvivalCheck,
-  { remaining, unavoidable, hazards }: JudgedFix,
-): string {
-  const cells = `the ${length === 1 ? 'failed cell' : formatCounted(length, 'failed cell')}`;
-  const failing = [...remaining, ...unavoidable];
-  if (failing.length === 0) return `This fixes ${cells}.`;
-  const judgement =
-    failing.length === length
-      ? `This does not fix ${cells}.`
-      : `This fixes ${length - failing.length} of ${cells}, but not ${nameCells(failing)}.`;
-  if (hazards.length === 0) return judgement;
-  const where = remaining.length === 0 || unavoidable.length === 0 ? '' : ` in ${nameCells(unavoidable)}`;
-  return `${judgement} No setting prevents ${list(hazards)}${where}. To live with that, expect "accept: [${hazards.join(', ')}]".`;
-}
-
-function nameCells(cells: readonly GridCell[]): string {
-  return listFew(
-    cells.map(({ added }) => formatFaultId(added)),
-    'cells',
-  );
 }

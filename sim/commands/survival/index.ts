@@ -14,6 +14,7 @@ export { type CellOutcome, GridCell } from './grid-cell.ts';
 export { listAddedFaults, SurvivalGrid } from './grid.ts';
 export { judgeCellRun, type JudgedCellRun } from './judge-cell.ts';
 export { removeFaults } from './setup-steps.ts';
+export { describeGridFix, describeJudgement } from './grid-advice.ts';
 export { extendFixToGrid, findGridFix } from './grid-fix.ts';
 export { listFailureRoutes } from './failure-routes.ts';
 export { planCell } from './single-cell.ts';

@@ -37,6 +37,8 @@ import {
   assessCoverage,
   type CheckCoverage,
   extendFixToGrid,
+  describeGridFix,
+  describeJudgement,
   findGridFix,
   formatAcceptance,
   formatFaultId,
@@ -75,9 +77,16 @@ import { listUnmodelledNames } from '../../output/caveats/ignored-settings.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 import { type StoredService, storeServices } from './stored-problems.ts';
 import { getCheckVerdict, isLeftOpen } from '../../analysis/result/check-verdict.ts';
+import type { RunAnswer } from '../../analysis/result/answer.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { dropReport, getStatedVerdict } from '../../output/describe-run.ts';
 import { keepFailedChecks, listKeyedFailures } from '../../analysis/checks/stated-verdict.ts';
+
+export interface AnswerWithFix {
+  readonly answer: RunAnswer;
+  /** The tested fix as arguments of `--set`; empty if none was found. */
+  readonly set: readonly string[];
+}
 
 export type LoadWords = Pick<Replayable, 'overrides' | 'allowUnmodelled'>;
 
@@ -348,28 +357,29 @@ export class CaseTally {
 
   /** Returns the answer for the summary with a remedy that `seek` has found; null if the case has no summary. */
   async *answered(
-    seek: (plan: PlannedSet, run: ScenarioRun) => AsyncFeature<ScenarioRun>,
+    seek: (plan: PlannedSet, run: ScenarioRun) => AsyncFeature<AnswerWithFix>,
     undo: readonly Change[],
   ): AsyncFeature<ReportedAnswer | null> {
     const ofCell = this.summariseWorstCell();
     const { survival, planned } = this;
     if (survival !== null && ofCell !== null) {
-      const advice = yield* findGridFix(survival, { undo, findRisks: this.findRisks });
+      const fix = yield* findGridFix(survival, { undo, findRisks: this.findRisks });
       const { headline, why } = ofCell.answer;
-      return { headline, why, ...storeGridAdvice(advice) };
+      return { headline, why, ...storeGridAdvice(fix && describeGridFix(fix)) };
     }
     if (this.failed === null) return null;
     const { run, scenario } = this.failed;
-    const { answer } = (yield* seek({ ...planned.plan, scenario }, run)).result;
+    const { answer, set } = yield* seek({ ...planned.plan, scenario }, run);
     const options = { undo, findRisks: this.findRisks };
-    const ofGrid =
-      survival && answer.do_this
-        ? yield* extendFixToGrid(survival, answer.do_this, run.result.seed, options)
-        : '';
+    const ofGrid = survival && (yield* extendFixToGrid(survival, set, run.result.seed, options));
     const advice =
-      typeof ofGrid === 'string'
-        ? storeAdvice(answer.do_this, listFailedColumns(run.judgement), ofGrid)
-        : storeGridAdvice(ofGrid);
+      ofGrid?.kind === 'found'
+        ? storeGridAdvice(describeGridFix(ofGrid))
+        : storeAdvice(
+            answer.do_this,
+            listFailedColumns(run.judgement),
+            ofGrid ? describeJudgement(ofGrid.judged) : '',
+          );
     return { ...storeOutcome(answer), ...advice };
   }
 

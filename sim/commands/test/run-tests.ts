@@ -4,12 +4,13 @@ import type { ScenarioError } from '../../scenario/problem.ts';
 import type { PlannedSet } from '../../runner/plan.ts';
 import { addFix } from '../run/index.ts';
 import type { JobEnd } from '../../runner/job.ts';
-import { CaseTally, type FileTally, type LoadWords, type TestJob } from './case-tally.ts';
+import { type AnswerWithFix, CaseTally, type FileTally, type LoadWords, type TestJob } from './case-tally.ts';
 import { Durations, toReportedProblem, type CaseReport, type FileReport } from './report.ts';
 import type { PlannedCase, PlannedFile } from './test-plan.ts';
 import { type AsyncFeature, type Rounds, runEach } from '../../runner/rounds.ts';
 import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '../../runner/runner.ts';
 import { formatFaultId } from '../survival/index.ts';
+import type { FoundFix } from '../../fixes/found-fix.ts';
 import { type RiskFinder } from '../../runs/setup-risks.ts';
 import type { Change } from '../../fixes/edits/change.ts';
 import { listEarlierValues } from './settings.ts';
@@ -85,9 +86,12 @@ async function* testRounds(
     options.remedies !== false && tests.files.some(({ cases }) => cases.some((each) => each.story !== null));
   options.onVerdicts?.(run, { isComplete: true, searchesNext });
   if (searchesNext)
-    yield* tests.findRemedies((plan, failed, undo) =>
-      addFix(failed, plan, session, { goal: 'expectations', undo }),
-    );
+    yield* tests.findRemedies(async function* (plan, failed, undo) {
+      let set: readonly string[] = [];
+      const onFix = (fix: FoundFix): void => void (set = fix.set);
+      const { result } = yield* addFix(failed, plan, session, { goal: 'expectations', undo, onFix });
+      return { answer: result.answer, set };
+    });
   return run;
 }
 
@@ -197,7 +201,7 @@ class TestSession {
 
   /** Adds remedies to the first summaries. */
   async *findRemedies(
-    find: (plan: PlannedSet, run: ScenarioRun, undo: readonly Change[]) => AsyncFeature<ScenarioRun>,
+    find: (plan: PlannedSet, run: ScenarioRun, undo: readonly Change[]) => AsyncFeature<AnswerWithFix>,
   ): AsyncFeature<void> {
     const withSummary = this.units
       .flatMap(({ file, tally }) => {

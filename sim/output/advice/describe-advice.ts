@@ -3,7 +3,7 @@ import { formatCounted, list } from '../../text/phrases.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { AnalysedResult, Failure } from '../../analysis/result/result.ts';
 import type { Claim } from '../../analysis/result/claim.ts';
-import type { FixEvidence, FoundAdvice, TestedPatch } from '../../fixes/found-fix.ts';
+import type { FixEvidence, FoundAdvice, FoundFix, RecordedRun, TestedPatch } from '../../fixes/found-fix.ts';
 import { NOT_TESTED } from '../words/create-answer.ts';
 import type { OpenProblem, StepTable } from '../../analysis/result/advice-steps.ts';
 import type { OtherRuns } from '../../analysis/result/other-runs.ts';
@@ -15,6 +15,8 @@ import { describeGain, labelLines, tabulateSteps } from './step-table.ts';
 import { describeOpenFactor, describeProcedure, describeUntested } from './untested.ts';
 import { describeReduction, nameCase } from './case-names.ts';
 import { describeRefused, describeUnconvertible } from './objections.ts';
+import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
+import { describeRecoveryPlan } from '../recovery/describe-plan.ts';
 import { describeReplay } from './parked.ts';
 import { expandLines } from '../fix-text/grouped-queues.ts';
 import { extendEdits } from '../../fixes/edits/scoped-edits.ts';
@@ -34,23 +36,78 @@ const ONLY_MOVES = 'This is no cure: as many messages go unprocessed as before.'
 const ONLY_MITIGATES = 'This lessens the damage, but leaves its cause.';
 const MIGRATION_GUIDE = 'https://www.rabbitmq.com/docs/migrate-mcq-to-qq';
 const BLANK = { gain: '', price: '', lines: [], command: '' };
+const NO_PLAN_CAVEATS = {
+  no_safe_plan: 'No safe way to recover the cluster was found.',
+  out_of_budget: 'No safe way to recover the cluster was found within the budget.',
+};
 
-export function describeFoundAdvice(found: FoundAdvice): Advice {
+/** The words for the change that would have prevented the problem. An advice has them, beside others. */
+type Prevention = Omit<Advice, 'first_step' | 'next_time'>;
+
+/** The advice for one run. A plan to recover the cluster comes first, and takes the place of an untested change. */
+export function describeRunAdvice({
+  advice: found,
+  recovery,
+  written,
+}: Pick<FoundFix, 'advice' | 'recovery'> & { readonly written: Pick<RecordedRun, 'run'> }): Advice | null {
+  const { plan = null, failure } = recovery ?? {};
+  const own = found ? describePrevention(found) : getNarration(written.run).advice;
+  if (plan === null && failure === undefined) return own;
+  const prevention: Prevention = own ?? { sentence: '', ...BLANK };
+  const { sentence, price, kind, claims = [], caveats = [] } = prevention;
+  if (plan === null) return { ...prevention, claims, caveats: [...caveats, NO_PLAN_CAVEATS[failure!]] };
+  const firstStep = describeRecoveryPlan(plan);
+  const hasChange = found !== null && (found.patch !== null || found.choices.length > 0);
+  const untested = kind === 'no_change' ? '' : `${sentence} ${price}`.trim();
+  const nextTime = hasChange ? sentence : untested;
+  return {
+    ...prevention,
+    ...(!hasChange && describeRepair(firstStep)),
+    first_step: firstStep,
+    sentence: firstStep.sentence + (nextTime && ` For next time: ${nextTime}`),
+    next_time: nextTime,
+  };
+}
+
+/** The fields of an advice that consists of a recovery plan. */
+function describeRepair({ sentence, set, command, steps, outcome }: RecoveryPlan): Advice {
+  const lines = steps
+    .flatMap(({ commands }) => commands)
+    .map(({ node, text }) => ({ place: 'shell', text: `${text} # on ${node}` }) as const);
+  return { sentence, set, command, lines, gain: outcome, price: '', kind: 'repair' };
+}
+
+/** What the caller adds if the fix is for several failures. */
+interface CoverageWords {
+  /** Says which of them it fixes. */
+  readonly coverage: string;
+  /** True if that sentence is also the first caveat. */
+  readonly isCaveat: boolean;
+}
+
+/** With `ofFailures`, a value that is the user's to choose is named with the change, because they only pass with both. */
+export function describePrevention(found: FoundAdvice, ofFailures?: CoverageWords): Prevention {
   const { run, patch, tried, untested, hasSkippedRuns } = found;
   const choices = describeChoices(found);
-  const advice = patch ? describePatch(found, patch) : describeNoFix(found, choices?.choice);
-  const { claims = [], caveats = [] } = advice;
+  const change = patch ? describePatch(found, patch) : describeNoFix(found, choices?.choice);
+  const { sentence, claims = [], caveats = [] } = change;
   return {
-    ...advice,
+    ...change,
+    sentence: ofFailures && patch && choices ? `${sentence} ${choices.choice.sentence}` : sentence,
     ...choices,
     tried,
     settled: untested.length === 0 && !hasSkippedRuns,
     claims,
-    caveats: [...caveats, ...describeReplay(run.result, patch?.searched?.result)],
+    caveats: [
+      ...(ofFailures?.isCaveat ? [ofFailures.coverage] : []),
+      ...caveats,
+      ...describeReplay(run.result, patch?.searched?.result),
+    ],
+    ...(ofFailures && { coverage: ofFailures.coverage }),
   };
 }
 
-function describePatch(found: FoundAdvice, patch: TestedPatch): Advice {
+function describePatch(found: FoundAdvice, patch: TestedPatch): Prevention {
   const { scenario, run, reduction, representatives, isProcedureUrgent } = found;
   const { set, command, steps, fixed, evidence, migrations, grownQueues, diff, onlyMoves } = patch;
   const edits = extendEdits(patch.edits);
@@ -158,7 +215,7 @@ function describeUnmet(unmet: readonly Failure[]): string {
     : `With the change, the run still fails ${list(unmet.map(({ expected }) => `"${expected}"`))}.`;
 }
 
-function describeNoFix(found: FoundAdvice, choice: Advice['choice']): Advice {
+function describeNoFix(found: FoundAdvice, choice: Advice['choice']): Prevention {
   const { run, refused, isMinor } = found;
   const procedure = describeProcedure(found);
   if (choice !== undefined) {

@@ -5,14 +5,13 @@ import type { AnalysedResult } from '../../analysis/result/result.ts';
 import type { FoundFix, FoundWorseRun } from '../../fixes/found-fix.ts';
 import type { WorseRun } from '../../analysis/result/other-runs.ts';
 import { createClaim } from '../../analysis/scorecard/claims.ts';
-import { describeFoundAdvice } from './describe-advice.ts';
+import { describeRunAdvice } from './describe-advice.ts';
 import { describeStakes } from '../caveats/luck-caveats.ts';
 import { fillInProblem } from '../single-run/fill-in-texts.ts';
 import { findPublisherWords, storeVocabulary } from '../words/vocabulary.ts';
 import { findWorseClaim } from '../scorecard/worse-claim.ts';
 import { getNarration } from './trial-narration.ts';
 import { nameCase } from './case-names.ts';
-import { addRecovery } from '../recovery/add-recovery.ts';
 
 export function describeFix(fix: FoundFix): SearchOutcome {
   const { scenario, written, advice, recovery, variations, worse } = fix;
@@ -24,13 +23,11 @@ export function describeFix(fix: FoundFix): SearchOutcome {
     ...describeStakes(luck).map((text) => createClaim('could_lose', text, 'at_stake', [record])),
     ...(worseClaim === null ? [] : [worseClaim]),
   ];
-  const described = advice && describeFoundAdvice(advice);
   return {
     ...(fix.areVariationsRepeatable && variations.length > 1 && { variations }),
     ...(claims.length > 0 && { claims }),
     ...(worse && { worse_run: describeWorseRun(worse, run.result) }),
-    ...(described && { do_this: described }),
-    ...(recovery && { do_this: addRecovery(described ?? getNarration(run).advice, recovery) }),
+    ...((advice ?? recovery) && { do_this: describeRunAdvice(fix) }),
   };
 }
 

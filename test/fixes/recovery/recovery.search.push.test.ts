@@ -20,7 +20,7 @@ import { Trials } from '../../../sim/fixes/trials/trials.ts';
 import { openRehearsals, performTrials } from '../../../bench/recovery/rehearse.ts';
 import { loadText, simulate } from '../../simulation.ts';
 import { describeRun } from '../../../sim/output/describe-run.ts';
-import { addRecovery } from '../../../sim/output/recovery/add-recovery.ts';
+import { describeRunAdvice } from '../../../sim/output/advice/describe-advice.ts';
 import { describeRecoveryPlan } from '../../../sim/output/recovery/describe-plan.ts';
 
 const read = (text: string, version = '3.13') =>
@@ -42,8 +42,7 @@ function recover(text: string, version?: string) {
   const steps = recoverRun({ scenario, run, runner, options: {} }, null);
   let step = steps.next();
   while (step.done !== true) step = steps.next();
-  const { do_this: ofRun } = run.result.answer;
-  const search = { do_this: step.value ? addRecovery(ofRun, step.value) : ofRun };
+  const search = { do_this: describeRunAdvice({ advice: null, recovery: step.value, written: { run } }) };
   const plan = search.do_this?.first_step as RecoveryPlan;
   return { scenario, run: describeRun(run, { search }), plan, runs };
 }

@@ -5,7 +5,7 @@ import { checkSteps } from '../../../bench/checker/check-steps.ts';
 import { adviseWithCommands, createCommandRunner } from '../../../bench/checker/commands.ts';
 import type { Advice } from '../../../sim/analysis/result/answer.ts';
 import { planRuns } from '../../../sim/runner/plan.ts';
-import { findGridFix, SurvivalCheck } from '../../../sim/commands/survival/index.ts';
+import { describeGridFix, findGridFix, SurvivalCheck } from '../../../sim/commands/survival/index.ts';
 import { listEarlierValues } from '../../../sim/commands/test/settings.ts';
 import type { RemedyOptions } from '../../../sim/commands/with-remedies.ts';
 import { listComparedRuns } from '../../../bench/checker/compared-runs.ts';
@@ -109,7 +109,7 @@ expect: { survives: any_node, accept: too_few_nodes }`);
     for (; round.done !== true; round = await rounds.next())
       for (const [nth, each] of round.value.scenarios.entries())
         round.value.onRun(nth, simulate(each, { seed: round.value.getSeed?.(nth) ?? each.seed }));
-    expect(round.value!.set!.filter((each) => !each.includes('heartbeat'))).toEqual([
+    expect(describeGridFix(round.value!).set!.filter((each) => !each.includes('heartbeat'))).toEqual([
       `workloads.oven.publish.${change}`,
     ]);
   },
