@@ -45,7 +45,9 @@ export class Simulation {
   nowUs = 0.5;
   readonly random: RandomStreams;
   readonly journal: Journal;
-  /** The record of the step that acts now, for records that tell why something happens; 0: none. */
+  /**
+   * The record of the step that acts now, for records that tell why something happens; `NO_RECORD` if there is none.
+   */
   because = NO_RECORD;
 
   private readonly queue = new EventQueue();

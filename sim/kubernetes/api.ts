@@ -17,7 +17,7 @@ export class Api {
   readonly machines = new Map<string, WorkerNodeObject>();
   /** Templates of the set's pods, by revision. The newest one stands last. */
   readonly templates = new Map<number, PodTemplate>();
-  /** Record of the step that last changed the set; 0: none. */
+  /** Record of the step that last changed the set; `NO_RECORD` if there is none. */
   setCause = NO_RECORD;
   /** The step that last changed the fate of each name. The next pod of this name continues its history. */
   private readonly lastCauses = new Map<string, RecordNumber>();

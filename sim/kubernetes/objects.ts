@@ -18,7 +18,7 @@ export interface Pod {
   readySinceUs: number;
   /** Set when somebody has asked for the deletion: the pod is `Terminating`. */
   deletion: { readonly atUs: number; readonly graceSeconds: number } | null;
-  /** Record of the step that last changed the fate of this pod; 0: none. */
+  /** Record of the step that last changed the fate of this pod; `NO_RECORD` if there is none. */
   because: RecordNumber;
 }
 

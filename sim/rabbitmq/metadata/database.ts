@@ -57,7 +57,7 @@ export interface NewerCopy {
   readonly database: Database;
   /** True: this node has no leader that could send it the changes. */
   readonly isCutOff: boolean;
-  /** The record of the fault that separates the two nodes. 0: no fault separates them. */
+  /** The record of the fault that separates the two nodes. `NO_RECORD` if no fault separates them. */
   readonly because: RecordNumber;
 }
 

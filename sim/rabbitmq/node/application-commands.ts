@@ -23,7 +23,10 @@ interface Needed {
 export abstract class ApplicationCommands {
   constructor(
     protected readonly node: RabbitNode,
-    /** The step of `chaos` that gives the commands, as numbered in its `fault_began` record. 0: no step. */
+    /**
+     * The step of `chaos` that gives the commands, as numbered in its `fault_began` record. `NO_RECORD` if there is
+     * none.
+     */
     protected readonly because: RecordNumber,
   ) {}
 

@@ -35,7 +35,7 @@ export interface VersionedNode {
   readonly vm: Vm | null;
   readonly application: ApplicationMaster | null;
   readonly store: MetadataStore;
-  /** The step of `chaos` that last started or stopped this node. 0: the node acted by itself. */
+  /** The step of `chaos` that last started or stopped this node. `NO_RECORD` if the node acted by itself. */
   readonly because: RecordNumber;
   /** The enabled feature flags on the node's disk. */
   readonly flags: Set<string>;

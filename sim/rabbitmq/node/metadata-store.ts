@@ -106,7 +106,9 @@ export type ClusterMonitor = Pick<
 > & { readonly pid: Pid };
 
 export interface CommandOrigin {
-  /** The step of `chaos` that runs the command, as numbered in its `fault_began` record. 0: no step. */
+  /**
+   * The step of `chaos` that runs the command, as numbered in its `fault_began` record. `NO_RECORD` if there is none.
+   */
   readonly because: RecordNumber;
   markRule(rule: { readonly index: number }): void;
 }

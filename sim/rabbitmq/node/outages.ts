@@ -18,7 +18,8 @@ export class NodeOutages {
   ) {}
 
   /**
-   * Begins an outage and returns its record. `because` is the scenario step that causes it; 0: the node acts by itself.
+   * Begins an outage and returns its record. `because` is the scenario step that causes it; `NO_RECORD` if the node
+   * acts by itself.
    */
   begin(kind: OutageKind, because = NO_RECORD): RecordNumber {
     const { circumstances } = this;

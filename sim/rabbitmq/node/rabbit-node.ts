@@ -85,7 +85,10 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
   readonly delayPlugin: DelayPlugin;
   /** The Erlang cookie for the next start of the VM. */
   cookie: string;
-  /** The `fault_began` record of the step of `chaos` that last changed this node. 0: the node acted by itself. */
+  /**
+   * The `fault_began` record of the step of `chaos` that last changed this node. `NO_RECORD` if the node acted by
+   * itself.
+   */
   because = NO_RECORD;
   /** The storage version of the classic queues on this disk. */
   private classicStorage: 1 | 2;

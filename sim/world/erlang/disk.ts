@@ -14,7 +14,7 @@ export interface SizedFile {
 
 export class Disk {
   private readonly files = new Map<string, unknown>();
-  /** The step of `chaos` that has slowed the disk down; 0: none. */
+  /** The step of `chaos` that has slowed the disk down; `NO_RECORD` if there is none. */
   private slowedBy = NO_RECORD;
 
   constructor(

@@ -74,7 +74,7 @@ export class HostResources implements ResourceView {
   readonly wasExhausted = { memory: false, disk: false };
   /** The largest size that the WAL has had on disk. */
   walPeakBytes = 0;
-  /** The `fault_began` records of the steps that keep memory and disk full now; 0: none. */
+  /** The `fault_began` records of the steps that keep memory and disk full now; `NO_RECORD` if there is none. */
   readonly filledBy: Record<Resource, RecordNumber> = { memory: NO_RECORD, disk: NO_RECORD };
   /** The present watermark and disk alarm, by which classic queues page out. The monitors set them. */
   watermarkBytes: number;

@@ -114,13 +114,16 @@ export class Link {
 
   /**
    * The step of `chaos` behind the link's present fault, as numbered in its `fault_began` record: the earliest step
-   * that cuts the link, or else the last one that makes it worse. 0: none.
+   * that cuts the link, or else the last one that makes it worse. `NO_RECORD` if there is none.
    */
   get because(): RecordNumber {
     return this.cutBy[0] ?? this.worsenedBy;
   }
 
-  /** Sets new parameters. `because` is the step of `chaos` that makes the link worse; 0: the link has no fault. */
+  /**
+   * Sets new parameters. `because` is the step of `chaos` that makes the link worse; `NO_RECORD` if the link has no
+   * fault.
+   */
   configure(parameters: LinkParameters, because = NO_RECORD): void {
     if (because !== this.worsenedBy) {
       this.slowdown ??= new Wait(this.simulation.journal, 'host', this.from);
@@ -138,7 +141,7 @@ export class Link {
     if (parameters.loss !== loss) for (const listener of [...this.listeners]) listener.linkLossChanged?.();
   }
 
-  /** Cuts the link. `because` is the step of `chaos` that cuts it; 0: none. */
+  /** Cuts the link. `because` is the step of `chaos` that cuts it; `NO_RECORD` if there is none. */
   cut(because = NO_RECORD): void {
     this.cutBy.push(because);
     if (this.cutBy.length === 1) for (const listener of this.listeners) listener.linkCut();

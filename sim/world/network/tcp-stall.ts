@@ -16,7 +16,7 @@ interface StallingStream {
   readonly userTimeoutUs: number;
   cancelArrivals(): void;
   sendAnew(): void;
-  /** The step of `chaos` that has cut one of its links; 0: none. */
+  /** The step of `chaos` that has cut one of its links; `NO_RECORD` if there is none. */
   readonly cutBy: RecordNumber;
 }
 

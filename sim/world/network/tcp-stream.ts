@@ -97,13 +97,13 @@ export class TcpStream implements LinkListener {
     return this.isStalled || this.dataLink.isCut || this.ackLink.isCut;
   }
 
-  /** The step of `chaos` that has cut one of its links; 0: none. */
+  /** The step of `chaos` that has cut one of its links; `NO_RECORD` if there is none. */
   get cutBy(): RecordNumber {
     if (this.dataLink.isCut) return this.dataLink.because;
     return this.ackLink.isCut ? this.ackLink.because : NO_RECORD;
   }
 
-  /** The step of `chaos` behind the present fault of this stream; 0: none. */
+  /** The step of `chaos` behind the present fault of this stream; `NO_RECORD` if there is none. */
   get because(): RecordNumber {
     const { dataLink, ackLink } = this;
     // A cut of either link matters more than a delay of the other.

@@ -36,7 +36,9 @@ export class ResourceMonitors {
   private readonly looks: Record<Resource, EventHandle> = { memory: 0, disk: 0 };
   /** The timer of the next regular check of the disk; 0 until the first one is planned. */
   private round: EventHandle = 0;
-  /** The steps that changed the limits since the application started; 0: the limit is the configured one. */
+  /**
+   * The steps that changed the limits since the application started; `NO_RECORD` if the limit is the configured one.
+   */
   private readonly limitSetBy: Record<Resource, RecordNumber> = { memory: NO_RECORD, disk: NO_RECORD };
   private limits: ResourceLimits;
   private stopWatching: (() => void) | null = null;
@@ -174,7 +176,10 @@ export class ResourceMonitors {
       : (sizes.disk_bytes ?? 0) < this.diskLimitBytes;
   }
 
-  /** The step that filled the resource, or else the one that set a limit stricter than the configured one; 0: none. */
+  /**
+   * The step that filled the resource, or else the one that set a limit stricter than the configured one; `NO_RECORD`
+   * if there is none.
+   */
   private causeOfShortage(resource: Resource): RecordNumber {
     const limitSetBy = this.lacksResource(resource, this.configured) ? NO_RECORD : this.limitSetBy[resource];
     return this.resources.filledBy[resource] || limitSetBy;

@@ -235,8 +235,9 @@ export class LeaderLifecycle {
    * Deletes the queue for good. `then` is called when the records are gone, just before the process ends; `timedOut` is
    * called instead if the records could not be removed. Messages end as purged if a user deleted the queue (BRK-52), or
    * if the owner of an exclusive queue left by itself. Otherwise they count as destroyed. `because` is the record
-   * of the event behind the deletion; 0: the users of the queue left by their own wish. If the metadata store can give
-   * up, a queue that no user deleted does not wait for its records: the process ends, and `removeRecord` removes them.
+   * of the event behind the deletion; `NO_RECORD` if the users of the queue left by their own wish. If the metadata
+   * store can give up, a queue that no user deleted does not wait for its records: the process ends, and `removeRecord`
+   * removes them.
    */
   delete(
     cause:

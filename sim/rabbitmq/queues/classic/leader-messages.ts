@@ -58,7 +58,10 @@ export type ToLeader =
       | { type: 'link_credit'; channel: Pid; consumerTag: string; link: LinkCredit }
       /** `limiter` limits the whole channel from now on; null: the channel has no limit (BRK-29). */
       | { type: 'limit_channel'; channel: Pid; limiter: LimiterPid | null }
-      /** The policy of the queue has changed. `because` is the step of `chaos` that changed it; 0: none. */
+      /**
+       * The policy of the queue has changed. `because` is the step of `chaos` that changed it; `NO_RECORD` if there is
+       * none.
+       */
       | { type: 'policy_changed'; because: RecordNumber }
       | { type: 'sync_timeout'; reason: SyncReason }
       /** The head may have expired. Timers of an earlier `version` of the settings are ignored. */

@@ -37,7 +37,9 @@ export interface QueueBehaviour {
 export class QueueProcess extends ErlangProcess<QueueMailbox, QueueRequest> {
   /** Credit that this process owes the channels that publish to it. The credit stays when the behaviour changes. */
   readonly credit = new CreditGrants();
-  /** The record that says since when this process leads its queue, for other records; 0: it does not lead. */
+  /**
+   * The record that says since when this process leads its queue, for other records; `NO_RECORD` if it does not lead.
+   */
   leadership = NO_RECORD;
   behaviour: QueueBehaviour;
   private accepts: ((message: QueueTerm) => boolean) | undefined;
