@@ -42,7 +42,7 @@ const NO_PLAN_CAVEATS = {
 };
 
 /** The words for the change that would have prevented the problem. An advice has them, beside others. */
-type Prevention = Omit<Advice, 'first_step' | 'next_time'>;
+type PreventiveAdvice = Omit<Advice, 'first_step' | 'next_time'>;
 
 /** The advice for one run. A plan to recover the cluster comes first, and takes the place of an untested change. */
 export function describeRunAdvice({
@@ -53,7 +53,7 @@ export function describeRunAdvice({
   const { plan = null, failure } = recovery ?? {};
   const own = found ? describePrevention(found) : getNarration(written.run).advice;
   if (plan === null && failure === undefined) return own;
-  const prevention: Prevention = own ?? { sentence: '', ...BLANK };
+  const prevention: PreventiveAdvice = own ?? { sentence: '', ...BLANK };
   const { sentence, price, kind, claims = [], caveats = [] } = prevention;
   if (plan === null) return { ...prevention, claims, caveats: [...caveats, NO_PLAN_CAVEATS[failure!]] };
   const firstStep = describeRecoveryPlan(plan);
@@ -86,7 +86,7 @@ interface CoverageWords {
 }
 
 /** With `ofFailures`, a value that is the user's to choose is named with the change, because they only pass with both. */
-export function describePrevention(found: FoundAdvice, ofFailures?: CoverageWords): Prevention {
+export function describePrevention(found: FoundAdvice, ofFailures?: CoverageWords): PreventiveAdvice {
   const { run, patch, tried, untested, hasSkippedRuns } = found;
   const choices = describeChoices(found);
   const change = patch ? describePatch(found, patch) : describeNoFix(found, choices?.choice);
@@ -107,7 +107,7 @@ export function describePrevention(found: FoundAdvice, ofFailures?: CoverageWord
   };
 }
 
-function describePatch(found: FoundAdvice, patch: TestedPatch): Prevention {
+function describePatch(found: FoundAdvice, patch: TestedPatch): PreventiveAdvice {
   const { scenario, run, reduction, representatives, isProcedureUrgent } = found;
   const { set, command, steps, fixed, evidence, migrations, grownQueues, diff, onlyMoves } = patch;
   const edits = extendEdits(patch.edits);
@@ -215,7 +215,7 @@ function describeUnmet(unmet: readonly Failure[]): string {
     : `With the change, the run still fails ${list(unmet.map(({ expected }) => `"${expected}"`))}.`;
 }
 
-function describeNoFix(found: FoundAdvice, choice: Advice['choice']): Prevention {
+function describeNoFix(found: FoundAdvice, choice: Advice['choice']): PreventiveAdvice {
   const { run, refused, isMinor } = found;
   const procedure = describeProcedure(found);
   if (choice !== undefined) {

@@ -26,6 +26,7 @@ const HOMONYMS = new Set([
   'mirrors',
   'pause_minority',
   'reconnect',
+  'republish_nacked',
   'retry',
   'supervisor',
   'upgrade',

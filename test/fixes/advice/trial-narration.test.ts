@@ -5,6 +5,7 @@ import { simulate } from '../../simulation.ts';
 
 test('the failures of a trial are only quoted if it was narrated', () => {
   const [scenario] = parse(`name: short
+rabbitmq: "4.1"
 nodes: [a]
 queues: [{ name: q }]
 workloads: [{ name: desk, publish: { routing_key: q, messages: 3, confirms: true } }]

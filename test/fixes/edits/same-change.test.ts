@@ -10,7 +10,7 @@ import { makeAction } from '../../../sim/fixes/edits/edit-kinds.ts';
 import { offerSettings } from '../offered-edits.ts';
 
 const [scenario] = parse(`name: alike
-rabbitmq: "4.1"
+rabbitmq: "4.3"
 nodes: [a, b, c]
 queues: [{ name: q }, { name: r, arguments: { x-queue-type: classic } }]
 workloads:
@@ -22,7 +22,7 @@ workloads:
   - { name: flaky, consume: { via: a, queue: r, ack: auto, fail: 5%, refuse_with: nothing } }
   - { name: nacker, consume: { via: a, queue: q, fail: 5%, refuse_with: nack, resubscribe: never } }
   - { name: looper, consume: { via: a, queue: q, fail: 5%, requeue: true, resubscribe: false } }
-  - { name: spring, consume: { via: a, queue: q, fail: 5%, client: spring } }
+  - { name: spring, consume: { via: a, queue: q, fail: 5%, client: spring-boot } }
   - { name: minded, consume: { via: a, queue: q, supervisor: { delay: 30s } } }
   - { name: patient, consume: { via: a, queue: q, fail: 5%, retry: { delay: 30s } } }`);
 

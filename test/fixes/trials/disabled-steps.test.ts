@@ -4,16 +4,16 @@ import { disablesStep } from '../../../sim/analysis/result/skipped-steps.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { simulate } from '../../simulation.ts';
 
-function runWithoutWords(start: string) {
-  const text = `name: steps\nnodes: [a, b, c]\nchaos:\n  - { at: 5s, kill: a }\n  - { ${start} }`;
+function runWithoutWords(second: string) {
+  const text = `name: steps\nnodes: [a, b, c]\nchaos:\n  - { at: 5s, kill: a, for: 10s }\n  - { ${second} }`;
   const { result } = simulate(parse(text)[0]!);
   return { ...result, steps: result.steps!.map((each) => ({ ...each, step: '' })) };
 }
 
 test.each([
-  ['at: 2s, start: a', true],
-  ['at: 20s, start: a', false],
-  ['at: 9s, start: b', false],
-])('"%s" disables the start after a kill: %s', (varied, isDisabled) => {
-  expect(disablesStep(runWithoutWords(varied), runWithoutWords('at: 9s, start: a'))).toBe(isDisabled);
+  ['at: 9s, kill: a', true],
+  ['at: 40s, kill: a', false],
+  ['at: 9s, freeze: a', false],
+])('"%s" disables the second kill: %s', (varied, isDisabled) => {
+  expect(disablesStep(runWithoutWords(varied), runWithoutWords('at: 30s, kill: a'))).toBe(isDisabled);
 });
