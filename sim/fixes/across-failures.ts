@@ -5,7 +5,7 @@ import { type Change, tryIfValid } from './edits/change.ts';
 import { type Edits, listChanges } from './edits/edit.ts';
 import { reread } from './edits/reread.ts';
 import type { TriedRun } from './trials/trials.ts';
-import { cureFailures, type JudgedFailure } from './cure-failures.ts';
+import { fixFailures, type JudgedFailure } from './fix-failures.ts';
 import { seriousColumns } from '../analysis/scorecard/run-order.ts';
 import type { AnalysedResult } from '../analysis/result/result.ts';
 import type { AnalysedRounds } from '../runs/analysed-rounds.ts';
@@ -58,7 +58,7 @@ export function* searchAcrossFailures<Run extends TriedRun>(
   );
   const withWorst = failures[0] && applyChanges(scenario, failures[0].changes);
   if (!withWorst) return [];
-  const found = yield* cureFailures({ scenario, withWorst, failed, passed: [], allowsChoices: false });
+  const found = yield* fixFailures({ scenario, withWorst, failed, passed: [], allowsChoices: false });
   const fixes = found === null ? [] : [found.edits, ...(yield* found.listParts())];
   const tested = yield* runTogether(fixes.map((edits) => testAgainstAll(failureSet, edits)));
   return tested

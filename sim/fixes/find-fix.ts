@@ -13,7 +13,7 @@ import type { Representatives } from './edits/representatives.ts';
 import type { RereadOptions } from './edits/change.ts';
 import type { ScenarioRunner, TriedRun } from './trials/trials.ts';
 import { createReader } from './edits/reread.ts';
-import { cureRun } from './cure-run.ts';
+import { fixRun } from './fix-run.ts';
 import { keepOneOfEachClass } from './large-clusters/groups.ts';
 
 /** Throws ScenarioError if the cluster of the scenario cannot form. */
@@ -53,5 +53,5 @@ export function findFixInSteps(
     onRunsLeft,
     representatives,
   });
-  return cureRun(scenario, run, { createRunner, keepQueues: keepOneOfEachClass }, options);
+  return fixRun(scenario, run, { createRunner, keepQueues: keepOneOfEachClass }, options);
 }

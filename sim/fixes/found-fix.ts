@@ -58,7 +58,7 @@ export interface FoundAdvice extends FixScope {
   /** True if the run has no problem that calls for a change. */
   readonly isMinor: boolean;
   /** Without a patch: the worst problem, which none of the tested changes has prevented. */
-  readonly uncured: { readonly kind: ScoredKind; readonly record: RunWithScorecard } | null;
+  readonly unfixed: { readonly kind: ScoredKind; readonly record: RunWithScorecard } | null;
 
   /** The number of different changes that were tested. */
   readonly tried: number;

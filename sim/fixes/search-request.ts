@@ -7,7 +7,7 @@ import type { SearchGoalName } from './search/goals.ts';
 import type { PlannedRecovery } from './recovery/plan.ts';
 
 export interface FixSearchOptions extends AdviceOptions {
-  /** `damage` stops once the damage is fixed, like `run` without `--harden`. The default is `hardening`. */
+  /** `damage` stops once the problem is fixed, like `run` without `--harden`. The default is `hardening`. */
   readonly goal?: SearchGoalName | undefined;
   /** For Watership's own `test`: the earlier values of the settings that have changed since a baseline. */
   readonly undo?: readonly Change[] | undefined;

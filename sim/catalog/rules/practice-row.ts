@@ -29,8 +29,8 @@ export type RecipeName =
 /** Which of the values that a setting declares: all, those in one direction, or just this one. */
 export type WantedValue = 'any' | 'higher' | 'lower' | { readonly is: string | boolean };
 
-/** What a run shows of one damage, whatever its hazard. `sim/fixes/search/signs.ts` reads these. */
-export type DamageSign =
+/** What a run shows of one problem, whatever its hazard. `sim/fixes/search/signs.ts` reads these. */
+export type ProblemSign =
   | 'volume_lost'
   | 'split_brain'
   | 'queue_failed'
@@ -68,7 +68,7 @@ export interface Practice {
    */
   readonly outcomes?: readonly string[];
   /** For the standard setup: what else calls for it. */
-  readonly signs?: readonly DamageSign[];
+  readonly signs?: readonly ProblemSign[];
   readonly occasion?: PracticeOccasion;
   /** True for the row with which a hazard says that nothing prevents it. */
   readonly isPlaceholder?: true;

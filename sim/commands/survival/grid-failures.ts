@@ -5,12 +5,12 @@ import type { GridCell } from './grid-cell.ts';
 import { SurvivalCheck } from './survival-check.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import { formatFaultId } from '../../faults/selections/survives.ts';
-import type { FailuresToCure, JudgedFailure } from '../../fixes/cure-failures.ts';
+import type { FailuresToFix, JudgedFailure } from '../../fixes/fix-failures.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findWorstFailure } from './failure-order.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 
-export interface GridSearchOptions extends Pick<FailuresToCure<ScenarioRun>, 'undo' | 'effort'> {
+export interface GridSearchOptions extends Pick<FailuresToFix<ScenarioRun>, 'undo' | 'effort'> {
   readonly findRisks: RiskFinder | undefined;
 }
 
@@ -18,7 +18,7 @@ export function listGridFailures(
   check: SurvivalCheck,
   failed: readonly GridCell[],
   { findRisks, ...options }: GridSearchOptions,
-): FailuresToCure<ScenarioRun> {
+): FailuresToFix<ScenarioRun> {
   const { plan, coverage } = check;
   const { file, scenario, firstSeed } = plan;
   const checks = new Map([[scenario, check]]);

@@ -15,7 +15,7 @@ import { findRelease } from '../../scenario/series.ts';
 import { type GridSearchOptions, listGridFailures } from './grid-failures.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import type { CuredFailures, JudgedFailure } from '../../fixes/cure-failures.ts';
+import type { FixForFailures, JudgedFailure } from '../../fixes/fix-failures.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 export interface JudgedFix {
@@ -53,17 +53,17 @@ export async function* findGridFix(
   );
   if (avoidable.length === 0) return findUnavoidable(check);
   // Loaded on demand, because passing tests do not need it.
-  const { cureFailures } = await import('../../fixes/cure-failures.ts');
+  const { fixFailures } = await import('../../fixes/fix-failures.ts');
   const failures = listGridFailures(check, avoidable, options);
   return yield* judgeOnCells(
     check,
-    yield* cureFailures({ ...failures, failed: [...others, ...failures.failed] }),
+    yield* fixFailures({ ...failures, failed: [...others, ...failures.failed] }),
   );
 }
 
 /** The cells are judged with the values that are the user's to choose, because they may only pass with those. */
-function* judgeOnCells(check: SurvivalCheck, cured: CuredFailures<ScenarioRun> | null): Rounds<GridFix> {
-  const advice = cured && (yield* cured.advise());
+function* judgeOnCells(check: SurvivalCheck, found: FixForFailures<ScenarioRun> | null): Rounds<GridFix> {
+  const advice = found && (yield* found.advise());
   const judged = advice && (yield* judgeFix(check, advice.choices.at(-1)?.set ?? advice.patch?.set ?? []));
   return advice === null || judged === null || judged.remaining.length === check.failedCells.length
     ? { kind: 'none' }

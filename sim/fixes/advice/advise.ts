@@ -14,20 +14,20 @@ import { findExplainedHazard, prefersProcedure, findOpenFactor, findProcedure } 
 import { hasLeak } from '../candidates/causes.ts';
 import { type Edit, type Edits, getPractice, isCorrection, listChanges, mayRepeat } from '../edits/edit.ts';
 import { expandQueues } from '../edits/representatives.ts';
-import type { FoundCure } from '../search/cure.ts';
-import { type DamageLimit, isFailure } from '../search/goals.ts';
+import type { ChosenFix } from '../search/choose-fix.ts';
+import { type ProblemLimit, isFailure } from '../search/goals.ts';
 import { movesMessages } from '../measures/moved-messages.ts';
 import { needsFix } from '../measures/needs-fix.ts';
 import { createPatch } from '../patch-file/patch.ts';
 import { showPatch } from '../patch-file/show-patch.ts';
 import type { Steps, TriedRun } from '../trials/trials.ts';
-import { findRemainders, findCheckedRuns, findUncured, isCovered } from './remainders.ts';
+import { findRemainders, findCheckedRuns, findUnfixed, isCovered } from './remainders.ts';
 import { type PairedRuns, compareCases, returnsWithFault, collectEvidence } from './evidence.ts';
 import { compareFixed } from './fixed-problems.ts';
 import { measureSteps } from './step-effects.ts';
 import type { WorseCase } from './worse-run.ts';
-import { type CureContext, formatEdits, listPatchedMoves, recordRun } from './context.ts';
-import { type CureRow, arrangeRows } from './rows.ts';
+import { type FixContext, formatEdits, listPatchedMoves, recordRun } from './context.ts';
+import { type FixRow, arrangeRows } from './rows.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 import type { FoundAdvice, MeasuredEffect, Remainder, TestedPatch, TestedStep } from '../found-fix.ts';
 import type { RefusedFix } from '../safety/objections.ts';
@@ -38,9 +38,9 @@ import { isScored } from '../measures/scored-kinds.ts';
 import { testChoices } from './choices.ts';
 
 /** Null if nothing went wrong and there is nothing to say. */
-export function* adviseOnCure(context: CureContext, worse?: WorseCase): Steps<FoundAdvice | null> {
-  const { cure, scenario, run, runner, reduced, options } = context;
-  const { searcher, limits } = cure;
+export function* adviseOnFix(context: FixContext, worse?: WorseCase): Steps<FoundAdvice | null> {
+  const { fix, scenario, run, runner, reduced, options } = context;
+  const { searcher, limits } = fix;
   const rows = yield* arrangeRows(context);
   const choices = yield* testChoices(context);
   const isHarmless = !needsFix(run.result) && findOpenFactor(run.result) === null;
@@ -66,7 +66,7 @@ export function* adviseOnCure(context: CureContext, worse?: WorseCase): Steps<Fo
       : prefers,
     openFactor: findOpenFactor(run.result, patch?.fixed.result),
     isMinor: !limits.some(({ isPresent }) => isPresent) && !isSerious(run.result.scorecard),
-    uncured: hasTriedInVain && !options.hasRecovery ? findUncured(context) : null,
+    unfixed: hasTriedInVain && !options.hasRecovery ? findUnfixed(context) : null,
     tried,
     refused,
     untested: searcher.untested,
@@ -75,25 +75,25 @@ export function* adviseOnCure(context: CureContext, worse?: WorseCase): Steps<Fo
 }
 
 function* testPatch(
-  context: CureContext,
-  rows: readonly CureRow[],
+  context: FixContext,
+  rows: readonly FixRow[],
   worse: WorseCase | undefined,
 ): Steps<TestedPatch> {
   const { reduced, ...whole } = context;
-  const { cure, run } = whole;
-  const { searcher, cases } = cure;
+  const { fix, run } = whole;
+  const { searcher, cases } = fix;
   const edits = rows.at(-1)!.applied;
   const userRuns = {
     each: searcher.own,
     before: searcher.trials.baseline,
-    after: (yield* searcher.run(listPatchedMoves(cure)))!,
+    after: (yield* searcher.run(listPatchedMoves(fix)))!,
   };
   const others = yield* compareCases(context, cases.others);
   const asWritten = reduced?.confirmed
-    ? { each: cure.fullSize!.each, before: context, after: reduced.confirmed }
+    ? { each: fix.fullSize!.each, before: context, after: reduced.confirmed }
     : userRuns;
   const { after } = asWritten;
-  const main = findMainDamage(cure, run.result);
+  const main = findMainProblem(fix, run.result);
   const returns = yield* returnsWithFault(context, [userRuns, ...others], main);
   const remainders = yield* listRemains(
     context,
@@ -133,12 +133,12 @@ function* testPatch(
 
 /** After a search on a smaller scenario, only the last step has a run at full size. */
 function recordSteps(
-  context: CureContext,
-  rows: readonly CureRow[],
+  context: FixContext,
+  rows: readonly FixRow[],
   effects: readonly (readonly MeasuredEffect[])[],
 ): readonly TestedStep[] {
   const { reduced, ...whole } = context;
-  const { trials, own } = whole.cure.searcher;
+  const { trials, own } = whole.fix.searcher;
   const apply = (edits: Edits = []) => trials.apply(listChanges(edits)) ?? trials.scenario;
   const toleratesRepeats = apply(rows.at(-1)!.applied).workloads.filter(isSubscriber).every(isIdempotent);
   return rows.map(({ role, steps: [{ need } = {}], edits, applied, trial }, nth) => {
@@ -157,20 +157,20 @@ function recordSteps(
   });
 }
 
-/** The damage that the fix is for: the headline's if a step addresses it, or else the first step's. */
-function findMainDamage(
-  { steps, limits }: FoundCure,
+/** The problem that the fix is for: the headline's if a step addresses it, or else the first step's. */
+function findMainProblem(
+  { steps, limits }: ChosenFix,
   { diagnosis }: AnalysedResult,
-): DamageLimit | undefined {
+): ProblemLimit | undefined {
   const kinds = steps.flatMap(({ need }) => need?.kind ?? []);
   const explained = diagnosis.lead?.column;
   const main = kinds.find((kind) => explained && findProblemColumn(kind) === explained) ?? kinds[0];
   return limits.find(({ kind }) => kind === main);
 }
 
-/** Lists the damage that the user's fault still does. After hardening, it adds the worst from another fault. */
-function* listRemains(context: CureContext, compared: readonly PairedRuns[]): Steps<readonly Remainder[]> {
-  const { limits, hardening, searcher } = context.cure;
+/** Lists the problems that the user's fault still causes. After hardening, it adds the worst from another fault. */
+function* listRemains(context: FixContext, compared: readonly PairedRuns[]): Steps<readonly Remainder[]> {
+  const { limits, hardening, searcher } = context.fix;
   // A fix for one expectation has no limit for other failures, and its answer still has to name them.
   const unlimited = failureKinds
     .filter((kind) => limits.every((limit) => limit.kind !== kind))
@@ -182,7 +182,7 @@ function* listRemains(context: CureContext, compared: readonly PairedRuns[]): St
   const failing: FixCase[] = [];
   for (const each of hardening?.faults ?? [])
     for (const limit of open)
-      if (yield* searcher.isLeft(listPatchedMoves(context.cure), limit, each)) failing.push(each);
+      if (yield* searcher.isLeft(listPatchedMoves(context.fix), limit, each)) failing.push(each);
   const ofOthers = yield* findRemainders(context, yield* compareCases(context, failing), open);
   return [...remainders, ...ofOthers.slice(0, 1)];
 }
@@ -206,7 +206,7 @@ function leavesLeak({ result }: TriedRun, edits: Edits): boolean {
 }
 
 /** The change as overrides and as a diff, and what it takes on a real cluster. */
-function recordChanges(context: CureContext, patch: Edits, fixed: Scenario) {
+function recordChanges(context: FixContext, patch: Edits, fixed: Scenario) {
   const { scenario, runner, reduced } = context;
   const { representatives } = runner;
   const edits = scopeEdits(patch, reduced?.extend);

@@ -1,19 +1,19 @@
 /** Measures the tested values that are left for the user to choose, because they change what the application does. */
 import type { Plan } from '../candidates/complete.ts';
 import { findIntent, identifyEdit } from '../edits/edit.ts';
-import { type CureStep, listMoves } from '../search/choose-steps.ts';
+import { type FixStep, listMoves } from '../search/choose-steps.ts';
 import type { Steps } from '../trials/trials.ts';
-import { type CureContext, formatEdits, listPatchedMoves, recordRun } from './context.ts';
+import { type FixContext, formatEdits, listPatchedMoves, recordRun } from './context.ts';
 import { compareRuns } from './step-effects.ts';
 import { hasLightTraffic } from './worse-run.ts';
 import type { Intent } from '../../catalog/rules/setting-purposes.ts';
 import type { TestedChoice } from '../found-fix.ts';
 import { scopeEdits } from '../edits/scoped-edits.ts';
 
-export function* testChoices(context: CureContext): Steps<readonly TestedChoice[]> {
-  let base = listPatchedMoves(context.cure);
+export function* testChoices(context: FixContext): Steps<readonly TestedChoice[]> {
+  let base = listPatchedMoves(context.fix);
   const tested = [];
-  for (const choices of groupByIntent(context.cure.choices)) {
+  for (const choices of groupByIntent(context.fix.choices)) {
     tested.push(yield* testChoice(context, base, choices));
     base = [...base, ...listMoves(choices)];
   }
@@ -24,8 +24,8 @@ export function* testChoices(context: CureContext): Steps<readonly TestedChoice[
  * Neighbouring steps that change the same intent, such as two TTLs, are one decision. The order is kept, so that the
  * search has already made the runs before and after each group.
  */
-function groupByIntent(choices: readonly CureStep[]): readonly (readonly CureStep[])[] {
-  const groups: CureStep[][] = [];
+function groupByIntent(choices: readonly FixStep[]): readonly (readonly FixStep[])[] {
+  const groups: FixStep[][] = [];
   for (const step of choices) {
     const last = groups.at(-1);
     if (last !== undefined && listIntents(last).join() === listIntents([step]).join()) last.push(step);
@@ -34,17 +34,17 @@ function groupByIntent(choices: readonly CureStep[]): readonly (readonly CureSte
   return groups;
 }
 
-function listIntents(choices: readonly CureStep[]): readonly Intent[] {
+function listIntents(choices: readonly FixStep[]): readonly Intent[] {
   return [...new Set(listMoves(choices).flatMap((move) => findIntent(move) ?? []))];
 }
 
 /** Measures one decision, with what it gains over `base`. */
 function* testChoice(
-  context: CureContext,
+  context: FixContext,
   base: Plan,
-  choices: readonly CureStep[],
+  choices: readonly FixStep[],
 ): Steps<TestedChoice | undefined> {
-  const { searcher } = context.cure;
+  const { searcher } = context.fix;
   const { each, kind } = choices[0]!.need!;
   const plan = [...base, ...listMoves(choices)];
   const [before, after] = [yield* searcher.run(base, each), yield* searcher.run(plan, each)];
@@ -62,7 +62,7 @@ function* testChoice(
           ...effect,
           ...(!isOwn && { fault: each.subject }),
           ...(hasLightTraffic(context, each) &&
-            each !== context.cure.fullSize?.each && { is_light: true as const }),
+            each !== context.fix.fullSize?.each && { is_light: true as const }),
         },
       ]
     : [];

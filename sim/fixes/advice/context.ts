@@ -5,15 +5,15 @@ import type { AdviceOptions } from './advice-options.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { formatChange, toRereadOptions } from '../edits/change.ts';
 import type { Edits } from '../edits/edit.ts';
-import type { FoundCure } from '../search/cure.ts';
+import type { ChosenFix } from '../search/choose-fix.ts';
 import { listMoves } from '../search/choose-steps.ts';
 import type { ScenarioReduction } from '../search/reduction.ts';
 import type { ChangeWriter, Trial, TriedRun } from '../trials/trials.ts';
 import type { TestedPatch } from '../found-fix.ts';
 import { listScopedChanges, scopeEdits } from '../edits/scoped-edits.ts';
 
-export interface CureContext {
-  readonly cure: FoundCure;
+export interface FixContext {
+  readonly fix: ChosenFix;
   /** The scenario as the user wrote it. */
   readonly scenario: Scenario;
   readonly run: TriedRun;
@@ -29,13 +29,13 @@ export interface CureContext {
 }
 
 /** Lists the moves of the required and the optional steps. */
-export function listPatchedMoves({ steps, hardening }: FoundCure): Plan {
+export function listPatchedMoves({ steps, hardening }: ChosenFix): Plan {
   return listMoves([...steps, ...(hardening?.steps ?? [])]);
 }
 
 /** Formats edits as the `--set` arguments and the command that repeat them on the user's scenario. */
 export function formatEdits(
-  { scenario, runner, reduced }: CureContext,
+  { scenario, runner, reduced }: FixContext,
   edits: Edits,
 ): Pick<TestedPatch, 'set' | 'command'> {
   const changes = listScopedChanges(scopeEdits(edits, reduced?.extend), runner.representatives);
@@ -43,7 +43,7 @@ export function formatEdits(
 }
 
 export function recordRun(
-  { runner, reduced }: CureContext,
+  { runner, reduced }: FixContext,
   { scenario, run }: Pick<Trial, 'scenario' | 'run'>,
 ): RunWithScorecard {
   const { seed, scorecard } = run.result;

@@ -3,9 +3,9 @@ import { findLongestWaitProblem } from '../../analysis/result/problem-column.ts'
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { describeOwnRun } from '../../runs/fault-lengths.ts';
 import type { FixCase } from '../search/fix-case.ts';
-import type { DamageLimit } from '../search/goals.ts';
+import type { ProblemLimit } from '../search/goals.ts';
 import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
-import { type CureContext, listPatchedMoves, recordRun } from './context.ts';
+import { type FixContext, listPatchedMoves, recordRun } from './context.ts';
 import type { FixEvidence } from '../found-fix.ts';
 
 export interface PairedRuns {
@@ -15,12 +15,9 @@ export interface PairedRuns {
 }
 
 /** The cases whose two runs could be made and have settled. Cases with the same run count once. */
-export function* compareCases(
-  { cure }: CureContext,
-  cases: readonly FixCase[],
-): Steps<readonly PairedRuns[]> {
-  const { searcher } = cure;
-  const fixed = yield* joinSteps(cases.map((each) => searcher.run(listPatchedMoves(cure), each)));
+export function* compareCases({ fix }: FixContext, cases: readonly FixCase[]): Steps<readonly PairedRuns[]> {
+  const { searcher } = fix;
+  const fixed = yield* joinSteps(cases.map((each) => searcher.run(listPatchedMoves(fix), each)));
   const written = yield* joinSteps(cases.map((each) => each.run([])));
   const seen = new Set([searcher.trials.baseline.run]);
   return cases.flatMap((each, nth) => {
@@ -32,7 +29,7 @@ export function* compareCases(
 }
 
 /** Records the other runs. Null if there are too few, or if the caller judges them itself. */
-export function collectEvidence(context: CureContext, compared: readonly PairedRuns[]): FixEvidence | null {
+export function collectEvidence(context: FixContext, compared: readonly PairedRuns[]): FixEvidence | null {
   if (compared.length < 2 || compared.some(({ each }) => each.judge)) return null;
   const parksHealthy = compared.some(({ before }) => before.run.result.work.parked_healthy > 0);
   const runs = compared.map(({ each, before, after }) => ({
@@ -52,17 +49,17 @@ function backsOff({ run }: Trial): boolean {
   return end === undefined && parts.length > 0 && parts.every(({ kind }) => kind === 'retry_delay');
 }
 
-/** True if `main`, the damage that the fix is for, comes back with the same fault or a longer one. */
+/** True if `main`, the problem that the fix is for, comes back with the same fault or a longer one. */
 export function* returnsWithFault(
-  { cure }: CureContext,
+  { fix }: FixContext,
   compared: readonly PairedRuns[],
-  main: DamageLimit | undefined,
+  main: ProblemLimit | undefined,
 ): Steps<boolean> {
   if (main === undefined) return false;
   for (const { each } of compared) {
     const counts =
       each.check === 'same_fault' || (each.check === 'longer_fault' && main.kind !== 'partitioned');
-    if (counts && (yield* cure.searcher.isLeft(listPatchedMoves(cure), main, each))) return true;
+    if (counts && (yield* fix.searcher.isLeft(listPatchedMoves(fix), main, each))) return true;
   }
   return false;
 }

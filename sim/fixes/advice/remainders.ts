@@ -4,10 +4,10 @@ import type { Scorecard } from '../../analysis/scorecard/scorecard.ts';
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
 import { mayRepeat, onlyContains } from '../edits/edit.ts';
 import { DETECTED_OUTAGE_S } from '../measures/run-metrics.ts';
-import type { DamageLimit } from '../search/goals.ts';
+import type { ProblemLimit } from '../search/goals.ts';
 import { findCauseKind } from '../search/sizes.ts';
 import type { Steps } from '../trials/trials.ts';
-import { type CureContext, listPatchedMoves, recordRun } from './context.ts';
+import { type FixContext, listPatchedMoves, recordRun } from './context.ts';
 import type { PairedRuns } from './evidence.ts';
 import {
   getKindColumn,
@@ -20,17 +20,17 @@ import type { CheckedRuns, FoundAdvice, Remainder } from '../found-fix.ts';
 
 /** `compared` begins with the user's run. Each remainder has the first of the worst runs. */
 export function* findRemainders(
-  context: CureContext,
+  context: FixContext,
   compared: readonly PairedRuns[],
-  limits: readonly DamageLimit[],
+  limits: readonly ProblemLimit[],
 ): Steps<readonly Remainder[]> {
-  const { cure } = context;
+  const { fix } = context;
   const remainders: Remainder[] = [];
   const quoted = new Set<PairedRuns>();
-  const plan = listPatchedMoves(cure);
-  const announcesRepeats = mayRepeat(cure.searcher.complete(plan));
+  const plan = listPatchedMoves(fix);
+  const announcesRepeats = mayRepeat(fix.searcher.complete(plan));
   // If the fix parks failed messages on purpose, they are not reported. A note says how to replay them.
-  const advisesParking = cure.searcher.complete(plan).some(onlyContains);
+  const advisesParking = fix.searcher.complete(plan).some(onlyContains);
   for (const limit of limits) {
     const { kind } = limit;
     if (!isScored(kind) || (kind === 'parked' && advisesParking)) continue;
@@ -38,16 +38,16 @@ export function* findRemainders(
     for (const one of compared) {
       const { each, after } = one;
       const { scorecard } = after.run.result;
-      const isOwn = each === cure.searcher.own || each === cure.fullSize?.each;
+      const isOwn = each === fix.searcher.own || each === fix.fullSize?.each;
       // Duplicates in other runs are skipped if a step's note warns of them. The table of other runs counts them.
       if (kind === 'duplicates' && announcesRepeats && !isOwn) continue;
       const size = isOnlyAtStake(scorecard, kind) ? (scorecard.atStake ?? 0) : readScore(scorecard, kind);
-      // A run that is quoted for a worse damage is not quoted for its waits too, because they follow from it.
+      // A run that is quoted for a worse problem is not quoted for its waits too, because they follow from it.
       const follows = quoted.has(one) && (kind === 'wait' || kind === 'not_recovered');
       if (size === 0 || follows || (kind === 'wait' && isExpectedWait(one, isOwn))) continue;
       // The run at full size uses its own limits, because `limits` are scaled to the reduced traffic.
-      const unscaled = each === cure.fullSize?.each && cure.fullSize.limits.find((own) => own.kind === kind);
-      if (yield* cure.searcher.isLeft(plan, unscaled || limit, each)) left.push({ one, size });
+      const unscaled = each === fix.fullSize?.each && fix.fullSize.limits.find((own) => own.kind === kind);
+      if (yield* fix.searcher.isLeft(plan, unscaled || limit, each)) left.push({ one, size });
     }
     const worst =
       left.find(({ one }) => isOwnRun(context, one)) ??
@@ -69,8 +69,8 @@ export function isCovered(kind: ScoredKind, remainders: readonly Remainder[]): b
   );
 }
 
-function isOwnRun({ cure }: CureContext, { each }: PairedRuns): boolean {
-  return each === (cure.fullSize?.each ?? cure.searcher.own);
+function isOwnRun({ fix }: FixContext, { each }: PairedRuns): boolean {
+  return each === (fix.fullSize?.each ?? fix.searcher.own);
 }
 
 /** True for a wait that is not reported: a client's scripted downtime, or a quick failover in another run. */
@@ -82,7 +82,7 @@ function isExpectedWait({ after: { run } }: PairedRuns, isOwn: boolean): boolean
 }
 
 function recordRemainder(
-  context: CureContext,
+  context: FixContext,
   one: PairedRuns,
   kind: ScoredKind,
   compared: readonly PairedRuns[],
@@ -111,7 +111,7 @@ function recordRemainder(
   };
 }
 
-/** True if the fix clearly adds this damage. Messages that were lost as written do not count as added. */
+/** True if the fix clearly adds this problem. Messages that were lost as written do not count as added. */
 function exceeds(fixed: Scorecard, written: Scorecard, kind: ScoredKind): boolean {
   if (isOnlyAtStake(fixed, kind)) return written.lost + (written.atStake ?? 0) === 0;
   // A wait that never ended as written is not compared, because its length is only a lower bound.
@@ -124,7 +124,7 @@ function exceeds(fixed: Scorecard, written: Scorecard, kind: ScoredKind): boolea
 
 /** Finds the other runs that are free of the main problem. Null for a wait, since some always remains. */
 export function findCheckedRuns(
-  context: CureContext,
+  context: FixContext,
   others: readonly PairedRuns[],
   kind: ScoredKind,
 ): CheckedRuns | null {
@@ -134,10 +134,10 @@ export function findCheckedRuns(
 }
 
 /** Finds what remains after a search that has found no fix. */
-export function findUncured(context: CureContext): FoundAdvice['uncured'] {
+export function findUnfixed(context: FixContext): FoundAdvice['unfixed'] {
   const { reduced: _, ...whole } = context;
   const record = recordRun(whole, whole);
-  const kind = whole.cure.limits
+  const kind = whole.fix.limits
     .flatMap((limit) => (limit.isPresent && isScored(limit.kind) ? limit.kind : []))
     .find((each) => readScore(record.scorecard, each) > 0);
   return kind === undefined ? null : { kind, record };

@@ -2,17 +2,17 @@
 import type { AdviceStep } from '../../analysis/result/advice-steps.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { type Edits, identifyEdit } from '../edits/edit.ts';
-import { type CureStep, listMoves } from '../search/choose-steps.ts';
+import { type FixStep, listMoves } from '../search/choose-steps.ts';
 import { compareStep } from '../search/compare.ts';
 import type { FixSearcher } from '../search/searcher.ts';
 import type { Steps, Trial } from '../trials/trials.ts';
-import { type CureContext, listPatchedMoves } from './context.ts';
+import { type FixContext, listPatchedMoves } from './context.ts';
 import { isSameChange } from '../edits/same-change.ts';
 
-export interface CureRow {
+export interface FixRow {
   readonly role: NonNullable<AdviceStep['role']>;
   /** The steps that the row joins. The first one gives the row its purpose. */
-  readonly steps: readonly CureStep[];
+  readonly steps: readonly FixStep[];
   /** What the row adds. */
   readonly edits: Edits;
   /** The edits of all rows so far. */
@@ -21,12 +21,12 @@ export interface CureRow {
   readonly trial: Trial | null;
 }
 
-export function* arrangeRows({ cure }: CureContext): Steps<readonly CureRow[]> {
-  const { searcher, steps, hardening } = cure;
+export function* arrangeRows({ fix }: FixContext): Steps<readonly FixRow[]> {
+  const { searcher, steps, hardening } = fix;
   const required = yield* arrangeRole(searcher, 'cure', [], steps);
   const optional = yield* arrangeRole(searcher, 'optional', listMoves(steps), hardening?.steps ?? []);
   // The last row gets the edits in the order of the patch, because the other runs were made in that order.
-  const patch = searcher.complete(listPatchedMoves(cure));
+  const patch = searcher.complete(listPatchedMoves(fix));
   return [...required, ...optional].map((row, nth, { length }) =>
     nth === length - 1 ? { ...row, applied: patch } : row,
   );
@@ -34,13 +34,13 @@ export function* arrangeRows({ cure }: CureContext): Steps<readonly CureRow[]> {
 
 function* arrangeRole(
   searcher: FixSearcher,
-  role: CureRow['role'],
+  role: FixRow['role'],
   base: Plan,
-  all: readonly CureStep[],
-): Steps<readonly CureRow[]> {
+  all: readonly FixStep[],
+): Steps<readonly FixRow[]> {
   const groups = gatherAlike(searcher, base, all);
-  const rows: CureRow[] = [];
-  let unsafe: readonly CureStep[] = [];
+  const rows: FixRow[] = [];
+  let unsafe: readonly FixStep[] = [];
   for (const [nth, group] of groups.entries()) {
     const isLast = nth === groups.length - 1;
     const applied = searcher.complete([
@@ -66,9 +66,9 @@ function* arrangeRole(
 function gatherAlike(
   searcher: FixSearcher,
   base: Plan,
-  steps: readonly CureStep[],
-): readonly (readonly CureStep[])[] {
-  const groups: CureStep[][] = [];
+  steps: readonly FixStep[],
+): readonly (readonly FixStep[])[] {
+  const groups: FixStep[][] = [];
   const listEdits = (count: number): Edits =>
     searcher.complete([...base, ...listMoves(groups.slice(0, count).flat())]);
   const listAdded = (nth: number): Edits => {

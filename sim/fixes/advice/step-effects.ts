@@ -6,8 +6,8 @@ import { compareProblems } from '../../analysis/scorecard/compare-problems.ts';
 import { omitWaivedTimeouts } from '../measures/waived-timeouts.ts';
 import type { FixCase } from '../search/fix-case.ts';
 import type { Steps, Trial } from '../trials/trials.ts';
-import { type CureContext, recordRun } from './context.ts';
-import type { CureRow } from './rows.ts';
+import { type FixContext, recordRun } from './context.ts';
+import type { FixRow } from './rows.ts';
 import { chooseFullTraffic, hasLightTraffic, type WorseCase } from './worse-run.ts';
 import type { MeasuredEffect } from '../found-fix.ts';
 
@@ -18,8 +18,8 @@ const UNSCALED: ReadonlySet<SummedKind> = new Set(['wait', 'partitioned', 'clust
 
 /** Measures each row's effect in the user's run, and in another run if it gains something else there. */
 export function* measureSteps(
-  context: CureContext,
-  rows: readonly CureRow[],
+  context: FixContext,
+  rows: readonly FixRow[],
   worse: WorseCase | undefined,
 ): Steps<readonly (readonly MeasuredEffect[])[]> {
   const all: (readonly MeasuredEffect[])[] = [];
@@ -43,24 +43,24 @@ export function* measureSteps(
  * unless the fix has only one step: then both of its runs exist at full size.
  */
 function measureOwn(
-  context: CureContext,
-  rows: readonly CureRow[],
+  context: FixContext,
+  rows: readonly FixRow[],
   nth: number,
   includesMinor = false,
 ): MeasuredEffect | undefined {
   const { reduced, ...whole } = context;
   if (reduced?.confirmed && rows.length === 1)
     return compareRuns(whole, whole, reduced.confirmed, includesMinor);
-  const before = nth === 0 ? context.cure.searcher.trials.baseline : rows[nth - 1]!.trial;
+  const before = nth === 0 ? context.fix.searcher.trials.baseline : rows[nth - 1]!.trial;
   const effect = compareRuns(context, before, rows[nth]!.trial, includesMinor);
   return effect && { ...effect, ...(reduced && { is_light: true }) };
 }
 
-type StepEdits = readonly [before: CureRow['applied'], after: CureRow['applied']];
+type StepEdits = readonly [before: FixRow['applied'], after: FixRow['applied']];
 
 /** Measures a step in the worse run. Undefined unless it shrinks a problem that makes that run worse. */
 function* measureWorse(
-  context: CureContext,
+  context: FixContext,
   { each, found }: WorseCase,
   [before, after]: StepEdits,
 ): Steps<MeasuredEffect | undefined> {
@@ -75,11 +75,11 @@ function* measureWorse(
 
 /** Measures a step in the run for which it was chosen. Undefined if that is the user's run. */
 function* measureNeed(
-  context: CureContext,
-  { steps }: CureRow,
+  context: FixContext,
+  { steps }: FixRow,
   edits: StepEdits,
 ): Steps<MeasuredEffect | undefined> {
-  const { searcher, fullSize } = context.cure;
+  const { searcher, fullSize } = context.fix;
   const need = steps.flatMap((step) => step.need ?? []).find(({ each }) => each !== searcher.own);
   if (need === undefined || need.each.judge) return undefined;
   if (need.each === fullSize?.each) {
@@ -96,7 +96,7 @@ function* measureNeed(
 }
 
 function* measureCase(
-  context: CureContext,
+  context: FixContext,
   each: FixCase,
   [before, after]: StepEdits,
 ): Steps<MeasuredEffect | undefined> {
@@ -111,7 +111,7 @@ function* measureCase(
  * figures are not final.
  */
 export function compareRuns(
-  context: CureContext,
+  context: FixContext,
   before: MadeRun | null,
   after: MadeRun | null,
   includesMinor = false,

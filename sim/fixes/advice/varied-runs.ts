@@ -4,21 +4,18 @@ import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { isResized, markMoreTraffic } from '../../runs/fault-lengths.ts';
 import type { FixCase } from '../search/fix-case.ts';
 import type { Steps } from '../trials/trials.ts';
-import { type CureContext, recordRun } from './context.ts';
+import { type FixContext, recordRun } from './context.ts';
 
 /** The user's own run comes first, at full size. */
-export function* listVariedRuns(context: CureContext): Steps<readonly TriedVariation[]> {
+export function* listVariedRuns(context: FixContext): Steps<readonly TriedVariation[]> {
   const { reduced: _reduced, ...whole } = context;
-  const { cases } = whole.cure;
+  const { cases } = whole.fix;
   const [first, ...others] = yield* recordVariations(context, [cases.own, ...cases.varied]);
   const { isLight: _, ...written } = first!;
   return [{ ...written, ...recordRun(whole, whole) }, ...others];
 }
 
-function* recordVariations(
-  context: CureContext,
-  cases: readonly FixCase[],
-): Steps<readonly TriedVariation[]> {
+function* recordVariations(context: FixContext, cases: readonly FixCase[]): Steps<readonly TriedVariation[]> {
   const variations: TriedVariation[] = [];
   for (const each of cases) {
     const [trial, variation] = [(yield* each.run([]))!, each.variation!];

@@ -6,7 +6,7 @@ import { compareSeverity } from '../../analysis/scorecard/run-order.ts';
 import { findWorseKind } from '../../analysis/scorecard/claims.ts';
 import type { FixCase } from '../search/fix-case.ts';
 import { joinSteps, type Steps, type Trial } from '../trials/trials.ts';
-import { type CureContext, recordRun } from './context.ts';
+import { type FixContext, recordRun } from './context.ts';
 import type { FoundWorseRun } from '../found-fix.ts';
 import type { Unworded } from '../../analysis/result/unworded.ts';
 
@@ -22,8 +22,8 @@ export interface WorseCase {
 const REPEATED_MAX = 2;
 const PROBLEMS_MAX = 2;
 
-export function* findWorseCase(context: CureContext): Steps<WorseCase | undefined> {
-  const { cases, searcher } = context.cure;
+export function* findWorseCase(context: FixContext): Steps<WorseCase | undefined> {
+  const { cases, searcher } = context.fix;
   const userResult = context.run.result;
   const all = [...new Set([...cases.varied, ...cases.others])].filter(({ check }) => check !== 'longer_run');
   const trials = yield* joinSteps(all.map((each) => each.run([])));
@@ -60,8 +60,8 @@ export function* findWorseCase(context: CureContext): Steps<WorseCase | undefine
 }
 
 /** Returns this case at the user's traffic, unless the budget has no room for its runs. */
-export function chooseFullTraffic({ cure, reduced }: CureContext, each: FixCase): FixCase {
-  const isAffordable = reduced === undefined && cure.searcher.trials.countRunsLeft() > FULL_RUNS_MIN;
+export function chooseFullTraffic({ fix, reduced }: FixContext, each: FixCase): FixCase {
+  const isAffordable = reduced === undefined && fix.searcher.trials.countRunsLeft() > FULL_RUNS_MIN;
   return (isAffordable && each.withFullTraffic) || each;
 }
 
@@ -71,7 +71,7 @@ export function chooseFullTraffic({ cure, reduced }: CureContext, each: FixCase)
  */
 const FULL_RUNS_MIN = 4;
 
-export function hasLightTraffic({ reduced }: CureContext, { traffic }: FixCase): boolean {
+export function hasLightTraffic({ reduced }: FixContext, { traffic }: FixCase): boolean {
   return reduced !== undefined || traffic === 'light';
 }
 

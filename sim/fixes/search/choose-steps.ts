@@ -14,23 +14,23 @@ import { type Edits, findIntent, identifyEdits, isCorrection, isEssential } from
 import { type Steps, joinSteps } from '../trials/trials.ts';
 import { compareStep } from './compare.ts';
 import type { FixCase } from './fix-case.ts';
-import type { DamageLimit } from './goals.ts';
+import type { ProblemLimit } from './goals.ts';
 import { type FixOffer, listOffers } from './offers.ts';
 import { listOpenProblems } from './problems.ts';
 import type { FixSearcher } from './searcher.ts';
 import { findCauseKind } from './sizes.ts';
 
-export interface CureStep {
+export interface FixStep {
   /** The changes of the step. There are several if they only help together. */
   readonly moves: Plan;
-  /** The damage that called for it, and the case that showed it. Absent for a known risk, which needs no run. */
+  /** The problem that called for it, and the case that showed it. Absent for a known risk, which needs no run. */
   readonly need?: { readonly kind: SummedKind; readonly each: FixCase };
 }
 
 /** A change that adds to one of these damages has only moved messages elsewhere, and not saved them. */
 const STRANDED: readonly SummedKind[] = ['dropped', 'stuck', 'cluster_down', 'not_recovered', 'parked'];
 
-export function listMoves(steps: readonly CureStep[]): Plan {
+export function listMoves(steps: readonly FixStep[]): Plan {
   return steps.flatMap(({ moves }) => moves);
 }
 
@@ -47,7 +47,7 @@ interface ChooserOptions {
 
 /** Adds steps to the moves that are decided already. */
 export class StepChooser {
-  readonly steps: CureStep[] = [];
+  readonly steps: FixStep[] = [];
   /** The keys of the searches that found no step, so that they are not repeated. */
   private readonly exhausted = new Set<string>();
   private readonly base: Plan;
@@ -68,7 +68,7 @@ export class StepChooser {
   }
 
   /** Adds a step for the most serious damage of the case, and repeats that until no offer lessens any damage. */
-  *cure(limits: readonly DamageLimit[], each = this.searcher.own): Steps<void> {
+  *fix(limits: readonly ProblemLimit[], each = this.searcher.own): Steps<void> {
     for (const limit of limits) {
       if (!(yield* this.searcher.isLeft(this.plan, limit, each))) continue;
       const { run } = (yield* this.searcher.run(this.plan, each))!;
@@ -87,23 +87,23 @@ export class StepChooser {
         continue;
       }
       this.steps.push(step);
-      return yield* this.cure(limits, each);
+      return yield* this.fix(limits, each);
     }
   }
 
   /** Runs the fix so far in all cases, and extends it for those in which it leaves damage. */
-  *cover(limits: readonly DamageLimit[], cases: readonly FixCase[]): Steps<void> {
+  *cover(limits: readonly ProblemLimit[], cases: readonly FixCase[]): Steps<void> {
     const { searcher, plan } = this;
     yield* joinSteps(cases.map((each) => searcher.run(plan, each)));
     for (const limit of limits)
-      for (const each of cases) if (yield* searcher.isLeft(plan, limit, each)) yield* this.cure(limits, each);
+      for (const each of cases) if (yield* searcher.isLeft(plan, limit, each)) yield* this.fix(limits, each);
   }
 
   /**
-   * Tries the offers in their order, and returns the first with which the damage shrinks and nothing more serious
+   * Tries the offers in their order, and returns the first with which the problem shrinks and nothing more serious
    * grows. A justified offer that gains nothing yet is held, and the next ones are tried together with it.
    */
-  private *findStep(damage: DamageLimit, each: FixCase): Steps<CureStep | undefined> {
+  private *findStep(problem: ProblemLimit, each: FixCase): Steps<FixStep | undefined> {
     const { searcher, plan } = this;
     const tried = new Set<string>();
     let held: readonly FixOffer[] = [];
@@ -111,20 +111,20 @@ export class StepChooser {
     for (;;) {
       // If the held offers bring a worse or a different damage, the next offer has to address that one.
       const setback =
-        (yield* this.findSetback(extend(held), damage.kind, each)) ??
-        ((yield* searcher.isLeft(extend(held), damage, each))
+        (yield* this.findSetback(extend(held), problem.kind, each)) ??
+        ((yield* searcher.isLeft(extend(held), problem, each))
           ? undefined
           : yield* this.findSetback(extend(held), 'expectations', each));
       const wanted = setback
         ? { kind: setback, isTolerated: (size: number) => size === 0, isPresent: true }
-        : damage;
+        : problem;
       const trial = yield* searcher.run(extend(held), each);
       if (trial === null) return undefined;
       // The key of a fallback includes the cause, so that it is tried again once the cause has changed.
       const identify = ({ kind, move }: FixOffer): string =>
         [
           kind,
-          kind === 'fallback' && findCauseKind(trial.run.result, damage.kind),
+          kind === 'fallback' && findCauseKind(trial.run.result, problem.kind),
           identifyEdits(move),
         ].join();
       const offer = this.offer(searcher, trial, wanted).find(
@@ -143,12 +143,12 @@ export class StepChooser {
         if (searcher.untested.length === 0 && !findIntent(offer.move)) searcher.untested = offer.move;
         return undefined;
       }
-      const verdict = yield* this.judge(offer, extend(held), damage, each);
+      const verdict = yield* this.judge(offer, extend(held), problem, each);
       if (verdict === 'hold') held = [...held, offer];
       if (verdict !== 'take') continue;
-      const needed = yield* this.omitNeedless(held, offer, damage, each);
-      const move = yield* this.chooseSize(extend(needed), offer.move, damage, each);
-      return { moves: [...needed.map((one) => one.move), move], need: { kind: damage.kind, each } };
+      const needed = yield* this.omitNeedless(held, offer, problem, each);
+      const move = yield* this.chooseSize(extend(needed), offer.move, problem, each);
+      return { moves: [...needed.map((one) => one.move), move], need: { kind: problem.kind, each } };
     }
   }
 
@@ -156,12 +156,12 @@ export class StepChooser {
   private *judge(
     offer: FixOffer,
     before: Plan,
-    damage: DamageLimit,
+    problem: ProblemLimit,
     each: FixCase,
   ): Steps<'take' | 'hold' | 'drop'> {
     const { searcher, plan } = this;
     const { move } = offer;
-    const { kind } = damage;
+    const { kind } = problem;
     const after = [...before, move];
     if (!(yield* searcher.isSafe(after))) return 'drop';
     const [from, to] = [yield* searcher.run(before, each), yield* searcher.run(after, each)];
@@ -180,18 +180,18 @@ export class StepChooser {
     const isDefect = move.every((edit) => isEssential(edit) || edit.entersRange === true);
     const [wereOpen, areOpen] = [from!, to].map(({ run }) => listOpenProblems(run.result, kind).length);
     // Latency also counts as gone once no service has it as a problem, because a backlog can keep its total large.
-    const isGone = damage.isTolerated(has[kind]) || (kind === 'late' && wereOpen! > 0 && areOpen === 0);
+    const isGone = problem.isTolerated(has[kind]) || (kind === 'late' && wereOpen! > 0 && areOpen === 0);
     const isEnough =
       offer.kind === 'own'
         ? (isGone || removesCause || isDefect) && grown.length === 0
         : findIntent(move) === undefined || !grown.includes('stuck');
-    const gains = isEnough && (yield* searcher.gains(plan, after, damage, each));
-    // An offer that helps but brings a worse damage is held, because the next offer may remove that damage.
+    const gains = isEnough && (yield* searcher.gains(plan, after, problem, each));
+    // An offer that helps but brings a worse problem is held, because the next offer may remove that one.
     if (gains && (yield* this.findSetback(after, kind, each)) !== undefined) return 'hold';
     if (
       gains &&
       (yield* this.findSetback(after, kind, searcher.own)) === undefined &&
-      (offer.kind !== 'own' || (yield* this.outlasts(after, move, damage))) &&
+      (offer.kind !== 'own' || (yield* this.outlasts(after, move, problem))) &&
       !(yield* searcher.isVetoed(plan, after, kind, each))
     )
       return 'take';
@@ -219,7 +219,7 @@ export class StepChooser {
   private *omitNeedless(
     held: readonly FixOffer[],
     last: FixOffer,
-    damage: DamageLimit,
+    problem: ProblemLimit,
     each: FixCase,
   ): Steps<readonly FixOffer[]> {
     const extend = (offers: readonly FixOffer[]): Plan => [
@@ -236,13 +236,13 @@ export class StepChooser {
         // hide.
         (offer === held[0] &&
           offer.move.some(isCorrection) &&
-          (yield* this.searcher.gains(this.plan, [...this.plan, offer.move], damage, each))) ||
-        !(yield* this.searcher.gains(this.plan, extend(fewer), damage, each)) ||
-        (yield* this.searcher.gains(extend(fewer), extend(held), damage, each)) ||
+          (yield* this.searcher.gains(this.plan, [...this.plan, offer.move], problem, each))) ||
+        !(yield* this.searcher.gains(this.plan, extend(fewer), problem, each)) ||
+        (yield* this.searcher.gains(extend(fewer), extend(held), problem, each)) ||
         (offer.kind === 'standard' &&
           !this.hardens &&
           (yield* this.helpsSomeone(extend(fewer), extend(held), each))) ||
-        (yield* this.findSetback(extend(fewer), damage.kind, each)) !== undefined;
+        (yield* this.findSetback(extend(fewer), problem.kind, each)) !== undefined;
       if (!isNeeded) kept = fewer;
     }
     return kept;
@@ -255,19 +255,19 @@ export class StepChooser {
   }
 
   /** False for a higher value that helps in the user's run, but not in a longer one. */
-  private *outlasts(moves: Plan, [edit]: Edits, damage: DamageLimit): Steps<boolean> {
+  private *outlasts(moves: Plan, [edit]: Edits, problem: ProblemLimit): Steps<boolean> {
     if (edit!.direction !== 'higher' || edit!.entersRange || edit!.replacesZero) return true;
     for (const each of this.searcher.longer)
       if (
-        (yield* this.searcher.isLeft(moves, damage, each)) &&
-        !(yield* this.searcher.gains(this.plan, moves, damage, each))
+        (yield* this.searcher.isLeft(moves, problem, each)) &&
+        !(yield* this.searcher.gains(this.plan, moves, problem, each))
       )
         return false;
     return true;
   }
 
   /** An offer has the boldest value of its setting. This finds the mildest that does as well, with headroom. */
-  private *chooseSize(before: Plan, boldest: Edits, damage: DamageLimit, each: FixCase): Steps<Edits> {
+  private *chooseSize(before: Plan, boldest: Edits, problem: ProblemLimit, each: FixCase): Steps<Edits> {
     const { chaos, workloads } = this.searcher.trials.scenario;
     const first = boldest[0]!;
     // Without any outage, a removed limit stays removed: the same traffic could reach a higher one after the run.
@@ -281,18 +281,18 @@ export class StepChooser {
     for (let [low, high] = [0, milder.length]; low < high;) {
       const middle = Math.floor((low + high) / 2);
       const tight = milder[middle]!.map((edit) => edit.withoutHeadroom ?? edit);
-      if (yield* this.matches([...before, tight], [...before, boldest], damage, each))
+      if (yield* this.matches([...before, tight], [...before, boldest], problem, each))
         [least, high] = [milder[middle]!, middle];
       else low = middle + 1;
     }
-    return (yield* this.searcher.gains(this.plan, [...before, least], damage, each)) ? least : boldest;
+    return (yield* this.searcher.gains(this.plan, [...before, least], problem, each)) ? least : boldest;
   }
 
   /** True if `mild` leaves no more damage than `bold`, also in the longer runs. */
   private *matches(
     mild: Plan,
     bold: Plan,
-    { kind, isTolerated }: DamageLimit,
+    { kind, isTolerated }: ProblemLimit,
     each: FixCase,
   ): Steps<boolean> {
     for (const one of new Set([each, ...this.searcher.longer])) {

@@ -34,20 +34,20 @@ export function isWorseRun(
   return changes.find(({ kind }) => among.includes(kind))?.isBetter === false;
 }
 
-/** True if the damage has shrunk beyond noise, or to zero from any size. */
+/** True if the problem has shrunk beyond noise, or to zero from any size. */
 export function isSmaller(kind: SummedKind, before: number, after: number): boolean {
   return (after === 0 && before > 0) || compareStep(kind, before, after) < 0;
 }
 
-/** True if a partial gain is worth a step. From `wait` down, the damage must halve, or a long wait be saved. */
+/** True if a partial gain is worth a step. From `wait` down, the problem must halve, or a long wait be saved. */
 export function isRelief(kind: SummedKind, before: number, after: number): boolean {
   if (kind === 'wait' && before - after >= LONG_OUTAGE_S) return true;
   return listGraver('wait').includes(kind) || 2 * after <= before;
 }
 
 /**
- * True if further steps make the run with a fix worse. They shift its timing, so the damage that the fix leaves may
- * grow a little. It may not double, or come to exceed the damage as written.
+ * True if further steps make the run with a fix worse. They shift its timing, so the problem that the fix leaves may
+ * grow a little. It may not double, or come to exceed the problem as written.
  */
 export function spoilsFix(
   written: Required<RunTotals>,

@@ -2,12 +2,12 @@
 import { type Edits, identifyEdits } from '../edits/edit.ts';
 import type { Trials } from '../trials/trials.ts';
 import type { FixCase } from './fix-case.ts';
-import type { DamageLimit } from './goals.ts';
+import type { ProblemLimit } from './goals.ts';
 import { makeCaseSubject } from '../trials/case-subject.ts';
 
 export interface FullSize {
   readonly each: FixCase;
-  readonly limits: readonly DamageLimit[];
+  readonly limits: readonly ProblemLimit[];
 }
 
 /** The budget: as many runs as fit into `events`, but at least `least`. */

@@ -1,4 +1,4 @@
-/** Decides which kinds of damage a fix has to remove from a run, and how much of each it may leave. */
+/** Decides which kinds of problems a fix has to remove from a run, and how much of each it may leave. */
 import { SECOND_US } from '../../time.ts';
 import { type SummedKind, failureKinds, summedKinds } from '../../analysis/result/problem-order.ts';
 import { hasBacklog } from '../../analysis/result/problems.ts';
@@ -21,15 +21,15 @@ import type { JudgedRun } from '../../analysis/checks/expectations.ts';
 /** `expectations`: only what fails one. `damage`: every substantial damage. `hardening`: other faults too. */
 export type SearchGoalName = 'expectations' | 'damage' | 'hardening';
 
-export interface DamageGoal {
+export interface ProblemGoal {
   readonly kind: SummedKind;
   readonly isTolerated: (size: number) => boolean;
-  /** True if the damage only counts where the run lists it as a problem of some service, whatever its total. */
+  /** True if the problem only counts where the run lists it for some service, whatever its total. */
   readonly needsProblem?: boolean;
 }
 
-export interface DamageLimit extends DamageGoal {
-  /** True if the run as written has the damage. Any other only needs a fix if a step brings it about. */
+export interface ProblemLimit extends ProblemGoal {
+  /** True if the run as written has the problem. Any other only needs a fix if a step brings it about. */
   readonly isPresent: boolean;
   /** True if the user's own check sets the limit. */
   readonly isExpected?: boolean;
@@ -59,11 +59,11 @@ const BY_SERVICE: readonly SummedKind[] = ['unconfirmed', 'wait', 'refused', 'du
 /** Refused or unconfirmed messages count above this share of the work, however few they are. */
 const LARGE_SHARE = 0.1;
 
-export function listDamageLimits(
+export function listProblemLimits(
   scenario: Scenario,
   run: CheckedRun,
   name: SearchGoalName,
-): readonly DamageLimit[] {
+): readonly ProblemLimit[] {
   const { result, judgement } = run;
   const sizes = measureTotals(result);
   const failed = judgement?.checked.flatMap(({ held, column }) => (held ? [] : (column ?? []))) ?? [];
@@ -80,7 +80,7 @@ export function listDamageLimits(
     (listOpenProblems(result, 'late').length > 0 ||
       (sizes.lost === 0 && listOutcomes(result).includes('late')));
   const isGreedy = hasFault && listGreedyConsumers(scenario, result).length > 0;
-  return goalKinds.flatMap((kind): DamageLimit | [] => {
+  return goalKinds.flatMap((kind): ProblemLimit | [] => {
     const hasFailed = kind === 'expectations' || failed.some((column) => column === findProblemColumn(kind));
     const size = sizes[kind];
     const expected = findExpectedLimit(scenario, kind);
@@ -90,7 +90,7 @@ export function listDamageLimits(
       (kind === 'refused' || kind === 'unconfirmed') && size > LARGE_SHARE * result.work.total;
     // Even a small count is damage if it fails a check, is a large share or a drop, or has no fault.
     const countsAny = hasFailed || !hasFault || isLargeShare || (kind === 'dropped' && size > 0);
-    const isDamage = (each: number): boolean =>
+    const isProblem = (each: number): boolean =>
       isSubstantialSize(kind, kind === 'late' ? each - plannedS : each, countsAny);
     const isUnwanted =
       (isNarrow && !hasFailed && (size > 0 || !failureKinds.includes(kind))) ||
@@ -103,7 +103,7 @@ export function listDamageLimits(
     const needsProblem = BY_SERVICE.includes(kind) && !countsAny;
     // Messages that may be gone count by their total, even if each service has only one.
     const countsTotal = !needsProblem || failureKinds.includes(kind);
-    const isPresent = isDamage(size) && (countsTotal || listOpenProblems(result, kind).length > 0);
+    const isPresent = isProblem(size) && (countsTotal || listOpenProblems(result, kind).length > 0);
     if (kind === 'wait' && (!isPresent || !isQuick(size)))
       return {
         kind,
@@ -117,7 +117,7 @@ export function listDamageLimits(
       isPresent,
       needsProblem: needsProblem && !(isPresent && failureKinds.includes(kind)),
       isExpected: hasFailed,
-      isTolerated: isPresent && failureKinds.includes(kind) ? isNone : (each) => !isDamage(each),
+      isTolerated: isPresent && failureKinds.includes(kind) ? isNone : (each) => !isProblem(each),
     };
   });
 }
@@ -143,7 +143,7 @@ function isDetected(seconds: number, writtenSeconds: number): boolean {
 }
 
 /** Returns a test for the upper limit that `expect` puts on the total. Undefined if it has none. */
-function findExpectedLimit({ expect }: Scenario, kind: SummedKind): DamageLimit['isTolerated'] | undefined {
+function findExpectedLimit({ expect }: Scenario, kind: SummedKind): ProblemLimit['isTolerated'] | undefined {
   if (expect?.openColumns?.some((column) => column === findProblemColumn(kind))) return () => true;
   if (kind === 'late') {
     const bounds =
@@ -156,7 +156,7 @@ function findExpectedLimit({ expect }: Scenario, kind: SummedKind): DamageLimit[
   return (size) => limit.bounds.every((bound) => satisfies(size, bound));
 }
 
-export function isFailure({ kind }: DamageGoal): boolean {
+export function isFailure({ kind }: ProblemGoal): boolean {
   return failureKinds.includes(kind);
 }
 
@@ -164,7 +164,7 @@ export function isFailure({ kind }: DamageGoal): boolean {
  * Selects the limits for the variations. Any failover costs a wait, a few unsent messages and duplicates, so those only
  * count if the user's run has them too. Duplicates are also ignored beside a failure.
  */
-export function selectForOtherRuns(limits: readonly DamageLimit[]): readonly DamageLimit[] {
+export function selectForOtherRuns(limits: readonly ProblemLimit[]): readonly ProblemLimit[] {
   const present = limits.filter(({ isPresent }) => isPresent);
   return limits.flatMap((limit) => {
     const { kind, isPresent, isExpected, isTolerated } = limit;

@@ -34,11 +34,11 @@ import {
 import { listSites } from '../edits/sites.ts';
 import { listShortages } from '../trials/affected.ts';
 import type { Trial, TriedRun } from '../trials/trials.ts';
-import type { DamageLimit } from './goals.ts';
+import type { ProblemLimit } from './goals.ts';
 import { listHitServices } from './places.ts';
 import { hasOnlyPlannedWaits } from './problems.ts';
 import type { FixSearcher } from './searcher.ts';
-import { type DamageSigns, readSigns } from './signs.ts';
+import { type ProblemSigns, readSigns } from './signs.ts';
 import { admitMove } from './vetoes.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
@@ -47,27 +47,27 @@ export interface FixOffer {
   readonly move: Edits;
   /**
    * `own`: a correction or the cause's own prevention, which has to remove that cause. `standard`: a practice of the
-   * standard setup, which may only gain together with the next one. `fallback`: it only has to lessen the damage.
+   * standard setup, which may only gain together with the next one. `fallback`: it only has to lessen the problem.
    */
   readonly kind: 'own' | 'standard' | 'fallback';
 }
 
-/** Limits on the offers, because a damage can have many preventions, and a topology dozens of routing keys. */
+/** Limits on the offers, because a problem can have many preventions, and a topology dozens of routing keys. */
 const PRACTICES_MAX = 3;
 const CHOICES_MAX = 4;
 
 /** The damages that a consumer which receives nothing can cause. */
 const IDLE_CONSUMER: readonly SummedKind[] = ['stuck', 'not_recovered', 'wait', 'late', 'expectations'];
 
-/** `trial` is the run that has the damage, with the steps so far. */
-export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLimit): readonly FixOffer[] {
+/** `trial` is the run that has the problem, with the steps so far. */
+export function listOffers(searcher: FixSearcher, trial: Trial, limit: ProblemLimit): readonly FixOffer[] {
   // What a fault redelivers only depends on the prefetch.
   if (limit.kind === 'redelivered' && listFaults(trial.scenario).length > 0) {
     const move = limitPrefetch(trial.scenario, listGreedyConsumers(trial.scenario, trial.run.result));
     return move.length === 0 ? [] : [{ kind: 'fallback', move }];
   }
-  const damage = { ...limit, kind: findBrokenKind(limit.kind, trial.run) };
-  const { scenario, called, admit } = listCalledMoves(searcher, trial, damage.kind);
+  const problem = { ...limit, kind: findBrokenKind(limit.kind, trial.run) };
+  const { scenario, called, admit } = listCalledMoves(searcher, trial, problem.kind);
   const changes = called.filter((move) => findIntent(move) === undefined);
   const own = sortOwn(
     limitAlternatives(admit(changes.filter((move) => !isStandard(searcher, move)))),
@@ -77,9 +77,9 @@ export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLim
   const standard = listStandardMoves(
     searcher,
     trial,
-    readSigns(focusOnLimit(trial, limit), damage),
+    readSigns(focusOnLimit(trial, limit), problem),
     changes,
-  ).filter((move) => damage.kind !== 'duplicates' || !mayRepeat(move));
+  ).filter((move) => problem.kind !== 'duplicates' || !mayRepeat(move));
   // Later releases free disk space sooner, while a larger disk may only fill later.
   const fillsDisk = listShortages(trial.run.result).includes('disk');
   const isRedesign = (move: Edits): boolean =>
@@ -92,7 +92,7 @@ export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLim
   // Faster consumers do not shorten a wait for a queue that is down. Against failed messages, they may be the smaller
   // fix.
   const waitsForQueue =
-    !failureKinds.includes(damage.kind) && missing.some((each) => each.keepsQueueAvailable);
+    !failureKinds.includes(problem.kind) && missing.some((each) => each.keepsQueueAvailable);
   const isFallback = (edit: Edit): boolean =>
     edit.isStopgap === true ||
     getPractice(edit).isFallback === true ||
@@ -101,27 +101,27 @@ export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLim
   const comesLast = (move: Edits): boolean =>
     isRedesign(move) || move.some((edit) => onlyContains(edit) || isFallback(edit));
   // An upgrade or a new cluster is only advised against loss or a broken cluster. A wait does not justify that work.
-  const allowsRedesign = failureKinds.includes(damage.kind) && damage.kind !== 'partitioned';
+  const allowsRedesign = failureKinds.includes(problem.kind) && problem.kind !== 'partitioned';
   // A second instance is only advised against a wait in the user's run. Some fault elsewhere hits every consumer.
   const isCalledFor = ([edit]: Edits): boolean =>
-    !getPractice(edit!).addsStandby || (damage.kind === 'wait' && trial.variation.length === 0);
+    !getPractice(edit!).addsStandby || (problem.kind === 'wait' && trial.variation.length === 0);
   const fallbacks = [
     ...own.filter((move) => !isRedesign(move) && !move[0]!.isStopgap && isCalledFor(move)),
-    ...(damage.kind === 'lost'
+    ...(problem.kind === 'lost'
       ? admit(changes.filter(([edit]) => getPractice(edit!).isFallbackAgainstLoss))
       : []),
     ...(allowsRedesign
       ? [...standard, ...own, ...listLaterFeatures(searcher.trials)].filter(isRedesign)
       : []),
     ...(trial.edits.length === 0 ? own.filter(([edit]) => edit!.isStopgap) : []),
-    ...(limit.isExpected && IDLE_CONSUMER.includes(damage.kind)
-      ? [listConsumerWatchdogs(scenario, trial, damage)]
+    ...(limit.isExpected && IDLE_CONSUMER.includes(problem.kind)
+      ? [listConsumerWatchdogs(scenario, trial, problem)]
       : []),
   ];
   const offer = (kind: FixOffer['kind'], moves: Plan): readonly FixOffer[] =>
     moves.filter(({ length }) => length > 0).map((move) => ({ kind, move }));
   // If clients only wait for planned downtime, nothing but a rolling deployment is offered.
-  if (damage.kind === 'wait' && !limit.isExpected && hasOnlyPlannedWaits(trial.run.result))
+  if (problem.kind === 'wait' && !limit.isExpected && hasOnlyPlannedWaits(trial.run.result))
     return offer(
       'own',
       own.filter(([edit]) => getPractice(edit!).shortensPlannedWaits),
@@ -142,7 +142,7 @@ function needsCluster(edit: Edit): boolean {
 }
 
 /** Other values of a delay, a TTL, routing or a limit. They are the user's to choose, so no patch has them. */
-export function listChoices(searcher: FixSearcher, trial: Trial, limit: DamageLimit): readonly FixOffer[] {
+export function listChoices(searcher: FixSearcher, trial: Trial, limit: ProblemLimit): readonly FixOffer[] {
   const { called, admit } = listCalledMoves(searcher, trial, findBrokenKind(limit.kind, trial.run));
   const choices = admit(called.filter((move) => findIntent(move) !== undefined));
   const moves = [...groupBy(choices, ([edit]) => edit!.key || edit).values()].flatMap((alike) =>
@@ -151,7 +151,7 @@ export function listChoices(searcher: FixSearcher, trial: Trial, limit: DamageLi
   return (['own', 'fallback'] as const).flatMap((kind) => moves.map((move) => ({ kind, move })));
 }
 
-/** For a failed expectation of a workload, returns the damage that made it fail, so that offers address that. */
+/** For a failed expectation of a workload, returns the problem that made it fail, so that offers address that. */
 function findBrokenKind(kind: SummedKind, { problems }: TriedRun): SummedKind {
   if (kind !== 'expectations') return kind;
   const broken = problems.find(({ evidence }) => evidence.failsWorkload);
@@ -164,13 +164,13 @@ function findBrokenKind(kind: SummedKind, { problems }: TriedRun): SummedKind {
 /** The practices that the recorded causes call for, and the corrections of the settings that they cite. */
 function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, kind: SummedKind) {
   const scenario = trials.apply(listChanges(taken)) ?? trials.scenario;
-  const own = listCandidates(scenario, focusOnDamage(run, kind));
+  const own = listCandidates(scenario, focusOnProblem(run, kind));
   // Failed messages also get the candidates of all other damages, such as the outage that let them expire.
   const others =
     failureKinds.includes(kind) && kind !== 'partitioned'
       ? Object.values({ ...listCandidates(scenario, run) }).flat()
       : [];
-  // Lateness gets its steps last, but a mistake that its chain cites may have caused this damage too.
+  // Lateness gets its steps last, but a mistake that its chain cites may have caused this problem too.
   const ofLateness =
     kind !== 'late' && run.result.diagnosis.problems.some((each) => each.kind === 'late' && each.in_chain)
       ? listCandidates(scenario, run).cited.filter(([edit]) => isCorrection(edit!) && !edit!.isScaled)
@@ -207,15 +207,15 @@ export function isAdvisable(edit: Edit): boolean {
 }
 
 /** For failed expectations, keeps only the problems that broke a workload's limit, if there are any. */
-function focusOnLimit(trial: Trial, { kind }: DamageLimit): Trial {
+function focusOnLimit(trial: Trial, { kind }: ProblemLimit): Trial {
   const problems = trial.run.problems.filter(({ evidence }) => evidence.failsWorkload);
   return kind === 'expectations' && problems.length > 0
     ? { ...trial, run: { ...trial.run, problems } }
     : trial;
 }
 
-/** The run with only the causes of this damage. */
-function focusOnDamage(run: TriedRun, kind: SummedKind): TriedRun {
+/** The run with only the causes of this problem. */
+function focusOnProblem(run: TriedRun, kind: SummedKind): TriedRun {
   const column = findProblemColumn(kind);
   if (column === undefined) return run;
   const { result } = run;
@@ -262,11 +262,11 @@ function isStandard(searcher: FixSearcher, move: Edits): boolean {
   return move.every((edit) => edit.key === STRATEGY_KEY || findStandard(searcher, edit) !== undefined);
 }
 
-/** Lists the practices that the damage calls for. Settings go to every client, code only to the affected ones. */
+/** Lists the practices that the problem calls for. Settings go to every client, code only to the affected ones. */
 function listStandardMoves(
   searcher: FixSearcher,
   { edits: taken }: Trial,
-  signs: DamageSigns,
+  signs: ProblemSigns,
   called: Plan,
 ): Plan {
   const named = groupBy(called.filter((move) => isStandard(searcher, move)).flat(), (edit) =>
@@ -342,9 +342,9 @@ function onlyRecovers(edit: Edit): boolean {
 }
 
 /** Offers watchdogs for the hit consumers. Only `expect` justifies them, since they also reconnect when idle. */
-function listConsumerWatchdogs(scenario: Scenario, { run }: Trial, damage: DamageLimit): Edits {
+function listConsumerWatchdogs(scenario: Scenario, { run }: Trial, problem: ProblemLimit): Edits {
   const goal =
-    damage.kind === 'expectations' ? ({ kind: 'wait', isTolerated: () => false } as const) : damage;
+    problem.kind === 'expectations' ? ({ kind: 'wait', isTolerated: () => false } as const) : problem;
   const hit = listHitServices(run.result, goal).flatMap(({ workloads }) => workloads);
   return listSites(scenario, [])
     .filter(({ context, entryName }) => context.key === 'watchdog' && hit.includes(entryName))

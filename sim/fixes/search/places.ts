@@ -3,13 +3,13 @@ import { type JobOutcome, jobOutcomes } from '../../analysis/result/job-outcomes
 import { findSummedKind, type SummedKind } from '../../analysis/result/problem-order.ts';
 import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { type OwnDamage, type ServiceNode, sumDamage } from '../../analysis/result/services.ts';
-import type { DamageGoal } from './goals.ts';
+import type { ProblemGoal } from './goals.ts';
 import { measureOwnLateness, measureWait } from './sizes.ts';
 
-/** The services at which more of a damage began than is tolerated, the worst first. */
+/** The services at which more of a problem began than is tolerated, the worst first. */
 export function listHitServices(
   result: AnalysedResult,
-  { kind, isTolerated }: DamageGoal,
+  { kind, isTolerated }: ProblemGoal,
 ): readonly ServiceNode[] {
   const size = (node: ServiceNode): number => measureNode(result, node, kind);
   return (result.services?.nodes ?? [])
@@ -18,9 +18,9 @@ export function listHitServices(
 }
 
 /** The sum over those services. Unlike the longest wait of a run, it shrinks with each wait that ends. */
-export function sumOverServices(result: AnalysedResult, damage: DamageGoal): number {
-  return listHitServices(result, damage).reduce(
-    (sum, node) => sum + measureNode(result, node, damage.kind),
+export function sumOverServices(result: AnalysedResult, problem: ProblemGoal): number {
+  return listHitServices(result, problem).reduce(
+    (sum, node) => sum + measureNode(result, node, problem.kind),
     0,
   );
 }

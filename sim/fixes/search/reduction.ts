@@ -1,6 +1,6 @@
 /**
  * Makes a run smaller for the search for a fix: fewer queues, only the time around the faults, and lower rates. A
- * reduced scenario stands for the whole while it shows the same kinds of damage, with the same causes.
+ * reduced scenario stands for the whole while it shows the same kinds of problems, with the same causes.
  */
 import { SECOND_US } from '../../time.ts';
 import { isUnfinished } from '../../analysis/result/ordering.ts';
@@ -20,7 +20,7 @@ import { findWindow, limitToWindow } from '../trials/outage-alone.ts';
 import { type Pausing, performBatch } from '../trials/perform-steps.ts';
 import type { ScenarioRunner, TriedRun } from '../trials/trials.ts';
 import { findCauseKind, measureTotals } from './sizes.ts';
-import type { DamageLimit } from './goals.ts';
+import type { ProblemLimit } from './goals.ts';
 
 export interface ScenarioReduction {
   readonly scenario: Scenario;
@@ -54,7 +54,7 @@ const LOADS = [
   { ratePerSecond: 25, lower: slowDown },
   { ratePerSecond: Infinity, lower: limitRates },
 ];
-/** Above this many events, a reduction may show only part of the damage, because full runs cost too much. */
+/** Above this many events, a reduction may show only part of the problem, because full runs cost too much. */
 const SEARCHABLE_EVENTS_MAX = 600_000;
 /** The smallest form is tried with this many seeds, because other traffic can decide a race differently. */
 const SEEDS = 4;
@@ -88,7 +88,7 @@ export function* reduceScenario(
       const command: ScenarioRunner['command'] = (reading, own = seed) =>
         form.changes === null ? '' : form.runner.command(reading, own);
       const reduction = { ...form, run: small, runner: { ...form.runner, command } };
-      const shows = (some: readonly SummedKind[]) => showsSameDamage(run.result, small.result, some);
+      const shows = (some: readonly SummedKind[]) => showsSameProblems(run.result, small.result, some);
       if (run.events > SEARCHABLE_EVENTS_MAX && kinds.some((kind) => shows([kind]))) partial ??= reduction;
       if (shows(kinds)) {
         if (!needsRecovery(run.result) || endsAlike(run.result, small.result)) return reduction;
@@ -152,8 +152,8 @@ function limitRates(scenario: Scenario, ratePerSecondMax: number): readonly Chan
   return lowerRates(scenario, (_, count) => ratePerSecondMax / count);
 }
 
-/** True if the reduced run has the main damage and each further failure that scales to a message, with equal causes. */
-function showsSameDamage(
+/** True if the reduced run has the main problem and each further failure that scales to a message, caused alike. */
+function showsSameProblems(
   whole: AnalysedResult,
   small: AnalysedResult,
   kinds: readonly SummedKind[],
@@ -169,10 +169,10 @@ function showsSameDamage(
 
 /** Scales the limits to the reduced run's counts. Expectations are dropped, because they only fit the full run. */
 export function scaleLimits(
-  limits: readonly DamageLimit[],
+  limits: readonly ProblemLimit[],
   whole: AnalysedResult,
   small: AnalysedResult,
-): readonly DamageLimit[] {
+): readonly ProblemLimit[] {
   const [all, part] = [measureTotals(whole), measureTotals(small, whole)];
   return limits
     .filter(({ kind }) => kind !== 'expectations')

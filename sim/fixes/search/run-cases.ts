@@ -22,7 +22,7 @@ import {
 } from '../trials/trials.ts';
 import { findBlamedLine, listVariations, moveToOtherNodes } from '../trials/variations.ts';
 import { type FixCase, createCase, createFailureCase } from './fix-case.ts';
-import type { DamageLimit } from './goals.ts';
+import type { ProblemLimit } from './goals.ts';
 import { aimInstants } from '../../runs/aim-instants.ts';
 import type { AnalysedRounds } from '../../runs/analysed-rounds.ts';
 import { makeCaseSubject } from '../trials/case-subject.ts';
@@ -54,7 +54,7 @@ export interface RunCases {
 export function* prepareRunCases(
   trials: Trials,
   own: FixCase,
-  limits: readonly DamageLimit[],
+  limits: readonly ProblemLimit[],
   most = Infinity,
 ): Steps<RunCases> {
   const { baseline } = trials;
@@ -65,7 +65,7 @@ export function* prepareRunCases(
     trials,
     Math.min(most, affordable, hasLoss ? VARIATIONS.compared : VARIATIONS.most),
   );
-  const isLight = yield* showsDamageWhenLight(trials, limits);
+  const isLight = yield* showsProblemWhenLight(trials, limits);
   // Variations keep the full rate until one loses messages. That is too slow for a damaged system or large run.
   const isCostly = isSystem(result.services) || isLargeRun(baseline.run);
   const seeksLoss = !isCostly || !limits.some(({ isPresent }) => isPresent);
@@ -108,8 +108,8 @@ function fails({ result: { scorecard } }: Trial['run']): boolean {
   return isSerious(scorecard) || scorecard.atStake !== undefined;
 }
 
-/** True if light traffic still shows the damage. Duplicates take a trial, since they need messages in flight. */
-function* showsDamageWhenLight(trials: Trials, limits: readonly DamageLimit[]): Steps<boolean> {
+/** True if light traffic still shows the problem. Duplicates take a trial, since they need messages in flight. */
+function* showsProblemWhenLight(trials: Trials, limits: readonly ProblemLimit[]): Steps<boolean> {
   const { scenario, baseline } = trials;
   if (isSmallRun(baseline.run) || needsLoad(scenario, baseline.run)) return false;
   if (limits.find(({ isPresent }) => isPresent)?.kind !== 'duplicates') return true;

@@ -18,7 +18,7 @@ import type { SafetyGate } from '../safety/safety-gate.ts';
 import type { Steps, Trial, Trials } from '../trials/trials.ts';
 import { compareStep, isRelief, isSmaller } from './compare.ts';
 import type { FixCase } from './fix-case.ts';
-import type { DamageGoal } from './goals.ts';
+import type { ProblemGoal } from './goals.ts';
 import { sumOverServices } from './places.ts';
 import { listOpenProblems } from './problems.ts';
 import { measureSize, measureTotals, NO_PROBLEMS } from './sizes.ts';
@@ -91,7 +91,7 @@ export class FixSearcher {
     return { ...sizes, stuck: Math.max(0, sizes.stuck - backlog), expectations: 0 };
   }
 
-  *isLeft(plan: Plan, { kind, isTolerated, needsProblem }: DamageGoal, each = this.own): Steps<boolean> {
+  *isLeft(plan: Plan, { kind, isTolerated, needsProblem }: ProblemGoal, each = this.own): Steps<boolean> {
     const sizes = yield* this.measure(plan, each, kind);
     if (sizes === null || isTolerated(sizes[kind])) return false;
     return !needsProblem || listOpenProblems((yield* this.run(plan, each))!.run.result, kind).length > 0;
@@ -110,21 +110,21 @@ export class FixSearcher {
     return { gains: omitWaivedTimeouts(gains, after.scenario), costs };
   }
 
-  /** True if `to` has clearly less of the damage than `from`, in all or at the services where it began. */
-  *gains(from: Plan, to: Plan, damage: DamageGoal, each: FixCase): Steps<boolean> {
-    const { kind, isTolerated } = damage;
+  /** True if `to` has clearly less of the problem than `from`, in all or at the services where it began. */
+  *gains(from: Plan, to: Plan, problem: ProblemGoal, each: FixCase): Steps<boolean> {
+    const { kind, isTolerated } = problem;
     const before = (yield* this.measure(from, each, kind))?.[kind];
     const after = (yield* this.measure(to, each, kind))?.[kind];
     if (before === undefined || after === undefined || compareStep(kind, before, after) > 0) return false;
     if (isSmaller(kind, before, after) && (isTolerated(after) || isRelief(kind, before, after))) return true;
-    if (kind === 'wait') return yield* this.shortensWait(from, to, damage, each);
-    const had = sumOverServices((yield* this.run(from, each))!.run.result, damage);
-    const has = sumOverServices((yield* this.run(to, each))!.run.result, damage);
+    if (kind === 'wait') return yield* this.shortensWait(from, to, problem, each);
+    const had = sumOverServices((yield* this.run(from, each))!.run.result, problem);
+    const has = sumOverServices((yield* this.run(to, each))!.run.result, problem);
     return isSmaller(kind, had, has) && isRelief(kind, had, has);
   }
 
   /** True if the wait of some service is clearly shorter, however long others wait, and none is clearly longer. */
-  private *shortensWait(from: Plan, to: Plan, { isTolerated }: DamageGoal, each: FixCase): Steps<boolean> {
+  private *shortensWait(from: Plan, to: Plan, { isTolerated }: ProblemGoal, each: FixCase): Steps<boolean> {
     const { gains = [], costs = [] } = (yield* this.compare(from, to, each)) ?? {};
     const isClear = (longer: number, shorter: number): boolean =>
       !isTolerated(longer) &&

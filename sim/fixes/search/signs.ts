@@ -3,7 +3,7 @@
  * each.
  */
 import { wasNeverPublished } from '../../analysis/result/job-outcomes.ts';
-import type { DamageSign } from '../../catalog/rules/practice-row.ts';
+import type { ProblemSign } from '../../catalog/rules/practice-row.ts';
 import type { SummedKind } from '../../analysis/result/problem-order.ts';
 import { isSubstantialSize } from '../measures/scored-kinds.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
@@ -13,7 +13,7 @@ import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { Trial } from '../trials/trials.ts';
-import type { DamageGoal } from './goals.ts';
+import type { ProblemGoal } from './goals.ts';
 import { listHitServices } from './places.ts';
 import { findCauseKind } from './sizes.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
@@ -29,14 +29,14 @@ const WAIT_CAUSES: readonly SummedKind[] = [
 ];
 
 /** For each sign: the workloads that show it, or `true` if it concerns no particular ones. */
-export type DamageSigns = Readonly<Record<DamageSign, boolean | readonly string[]>>;
+export type ProblemSigns = Readonly<Record<ProblemSign, boolean | readonly string[]>>;
 
 export function readSigns(
   { scenario, run }: Pick<Trial, 'scenario' | 'run'>,
-  damage: DamageGoal,
-): DamageSigns {
+  problem: ProblemGoal,
+): ProblemSigns {
   const { result, problems } = run;
-  const { kind } = damage;
+  const { kind } = problem;
   // `expectations` matches every sign, because a guarantee can fail on any of them.
   const is = (...kinds: readonly SummedKind[]): boolean => [...kinds, 'expectations'].includes(kind);
   const groups = problems
@@ -52,9 +52,9 @@ export function readSigns(
   const isWaitCause = (isFailover || isSilent) && is(...WAIT_CAUSES);
   const waiting = listHitServices(result, {
     kind: 'wait',
-    isTolerated: kind === 'wait' ? damage.isTolerated : (size) => !isSubstantialSize('wait', size),
+    isTolerated: kind === 'wait' ? problem.isTolerated : (size) => !isSubstantialSize('wait', size),
   }).flatMap(({ workloads }) => workloads);
-  const repeating = is('duplicates') ? listRepeating(result, damage) : [];
+  const repeating = is('duplicates') ? listRepeating(result, problem) : [];
   return {
     volume_lost:
       scenario.statefulSet?.volumes === 'emptyDir' &&
@@ -85,7 +85,7 @@ export function readSigns(
 }
 
 /** The services at which duplicates began. If several have a few each, all of them count. */
-function listRepeating(result: Trial['run']['result'], { isTolerated }: DamageGoal) {
+function listRepeating(result: Trial['run']['result'], { isTolerated }: ProblemGoal) {
   const many = listHitServices(result, { kind: 'duplicates', isTolerated });
   return many.length > 0 ? many : listHitServices(result, { kind: 'duplicates', isTolerated: () => false });
 }

@@ -85,7 +85,7 @@ function measureLateness({ services }: AnalysedResult): number {
     .reduce((most, node) => Math.max(most, measureOwnLateness(node, nodes)), 0);
 }
 
-/** The kind of the main cause of a damage; undefined if no record shows one. */
+/** The kind of the main cause of a problem; undefined if no record shows one. */
 export function findCauseKind({ diagnosis }: AnalysedResult, kind: SummedKind): string | undefined {
   const column = findProblemColumn(kind);
   return column && findMainCause(diagnosis, column)?.kind;

@@ -13,16 +13,16 @@ import { STRATEGY_KEY, switchStrategy } from '../candidates/recipes.ts';
 import { listMirroredQueues } from '../candidates/upgrade-edits.ts';
 import type { Edits } from '../edits/edit.ts';
 import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
-import { type CureStep, listMoves } from './choose-steps.ts';
+import { type FixStep, listMoves } from './choose-steps.ts';
 import type { FixCase } from './fix-case.ts';
 import type { FixSearcher } from './searcher.ts';
 
 /** If the steps leave a run partitioned, returns them with the strategy that ranks best. */
 export function* chooseStrategy(
   searcher: FixSearcher,
-  steps: readonly CureStep[],
+  steps: readonly FixStep[],
   cases: readonly FixCase[],
-): Steps<readonly CureStep[]> {
+): Steps<readonly FixStep[]> {
   const needy = steps.length === 0 ? undefined : yield* findSplit(searcher, listMoves(steps), cases);
   if (needy === undefined) return steps;
   const { scenario: fixed } = (yield* searcher.run(listMoves(steps), needy))!;
@@ -80,10 +80,10 @@ function* findSplit(
  */
 function* joinCause(
   searcher: FixSearcher,
-  steps: readonly CureStep[],
+  steps: readonly FixStep[],
   move: Edits,
   needy: FixCase,
-): Steps<readonly CureStep[]> {
+): Steps<readonly FixStep[]> {
   for (const [nth, step] of steps.entries()) {
     const trial = yield* searcher.run(listMoves(steps.slice(0, nth + 1)), needy);
     if (endsPartitioned(trial)) return steps.with(nth, { ...step, moves: [...step.moves, move] });
@@ -93,11 +93,11 @@ function* joinCause(
 
 function* ranksAbove(
   searcher: FixSearcher,
-  rival: readonly CureStep[],
-  steps: readonly CureStep[],
+  rival: readonly FixStep[],
+  steps: readonly FixStep[],
   cases: readonly FixCase[],
 ): Steps<boolean> {
-  const runAll = (some: readonly CureStep[]) =>
+  const runAll = (some: readonly FixStep[]) =>
     joinSteps(cases.map((each) => searcher.run(listMoves(some), each)));
   const [ofRival, ofSteps] = [yield* runAll(rival), yield* runAll(steps)];
   const isPaired = (trial: Trial | null, nth: number): trial is Trial =>

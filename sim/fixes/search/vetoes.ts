@@ -33,7 +33,7 @@ export interface OfferedMove {
   readonly taken: Edits;
   /** The scenario without any step of the fix. */
   readonly asWritten: Scenario;
-  /** The run that has the damage. */
+  /** The run that has the problem. */
   readonly run: TriedRun;
   readonly kind: SummedKind;
   /** True if a value that is the user's to choose is among the candidates. */

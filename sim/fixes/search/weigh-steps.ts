@@ -4,10 +4,10 @@ import { listGraver, failureKinds, findSummedKind } from '../../analysis/result/
 import { isDuration, type ProblemChange, rankProblem } from '../../analysis/result/problems.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { type Steps, joinSteps } from '../trials/trials.ts';
-import { type CureStep, type StepChooser, listMoves } from './choose-steps.ts';
+import { type FixStep, type StepChooser, listMoves } from './choose-steps.ts';
 import { isRelief } from './compare.ts';
 import type { FixCase } from './fix-case.ts';
-import type { DamageLimit } from './goals.ts';
+import type { ProblemLimit } from './goals.ts';
 import type { FixSearcher } from './searcher.ts';
 import { measureSize } from './sizes.ts';
 import { chooseStrategy } from './strategies.ts';
@@ -55,10 +55,10 @@ function* listCosts(
 }
 
 /** Adds the steps against the problems that the fix itself causes in the other runs. */
-export function* cureCosts(
+export function* fixCosts(
   searcher: FixSearcher,
   chooser: StepChooser,
-  limits: readonly DamageLimit[],
+  limits: readonly ProblemLimit[],
   others: readonly FixCase[],
 ): Steps<void> {
   const costs = yield* listCosts(searcher, chooser.plan, others);
@@ -67,17 +67,17 @@ export function* cureCosts(
   for (const { kind, each } of recurring) {
     // A bad ending is skipped, because one run cannot judge a race.
     const limit = limits.find((one) => one.kind === findSummedKind(kind) && one.kind !== 'partitioned');
-    if (limit !== undefined) yield* chooser.cure([limit], each);
+    if (limit !== undefined) yield* chooser.fix([limit], each);
   }
 }
 
 /** Settles the partition strategy, and drops the steps that cost more than they gain. */
 export function* weighSteps(
   searcher: FixSearcher,
-  found: readonly CureStep[],
-  limits: readonly DamageLimit[],
+  found: readonly FixStep[],
+  limits: readonly ProblemLimit[],
   others: readonly FixCase[],
-): Steps<readonly CureStep[]> {
+): Steps<readonly FixStep[]> {
   const cases = [searcher.own, ...others];
   let steps = yield* chooseStrategy(searcher, found, cases);
   // Each problem is traced to a step in one run: where it grows most.
@@ -100,13 +100,13 @@ export function* weighSteps(
  */
 export function* omitIdle(
   searcher: FixSearcher,
-  kept: readonly CureStep[],
-  chosen: readonly CureStep[],
-  limits: readonly DamageLimit[],
+  kept: readonly FixStep[],
+  chosen: readonly FixStep[],
+  limits: readonly ProblemLimit[],
   others: readonly FixCase[],
-): Steps<readonly CureStep[]> {
+): Steps<readonly FixStep[]> {
   const isIntact = kept.length === chosen.length && kept.every((step, nth) => step === chosen[nth]);
-  const needs = new Map<CureStep, NonNullable<CureStep['need']>>();
+  const needs = new Map<FixStep, NonNullable<FixStep['need']>>();
   let steps = kept;
   for (const step of kept) {
     if (step.need === undefined) continue;
@@ -125,16 +125,16 @@ function findLargest(costs: readonly RunChange[]): RunChange {
   return costs.reduce((most, each) => (measureGrowth(each) > measureGrowth(most) ? each : most));
 }
 
-function omit(steps: readonly CureStep[], step: CureStep): readonly CureStep[] {
+function omit(steps: readonly FixStep[], step: FixStep): readonly FixStep[] {
   return steps.filter((each) => each !== step);
 }
 
 /** The first run that shows a gain of the step, from the one that called for it on. Undefined if the step can go. */
 function* findGainingCase(
   searcher: FixSearcher,
-  steps: readonly CureStep[],
-  step: CureStep,
-  limits: readonly DamageLimit[],
+  steps: readonly FixStep[],
+  step: FixStep,
+  limits: readonly ProblemLimit[],
   cases: readonly FixCase[],
 ): Steps<FixCase | undefined> {
   const [without, whole] = [listMoves(omit(steps, step)), listMoves(steps)];
@@ -155,10 +155,10 @@ function* findGainingCase(
 /** True if the step causes this cost, and gains nothing that is more serious. */
 function* isTooCostly(
   searcher: FixSearcher,
-  steps: readonly CureStep[],
-  step: CureStep,
+  steps: readonly FixStep[],
+  step: FixStep,
   cost: RunChange,
-  limits: readonly DamageLimit[],
+  limits: readonly ProblemLimit[],
 ): Steps<boolean> {
   const kind = findSummedKind(cost.kind);
   if (step.need === undefined || kind === undefined) return false;

@@ -1,4 +1,4 @@
-/** Finds the parts of a scenario that the damage of a run involves: queues, clients, nodes and resources. */
+/** Finds the parts of a scenario that the problem of a run involves: queues, clients, nodes and resources. */
 import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { compilePattern } from '../../rabbitmq/broker/amqp/pattern.ts';
 import { selectAdverse } from '../../analysis/problems/problem.ts';

@@ -51,9 +51,9 @@ export function claimChecked({ kind, held, total }: CheckedRuns): Claim {
 }
 
 /** Writes `Remains` for a search that has found no fix. */
-export function claimUncured({ run, uncured }: FoundAdvice): readonly Claim[] {
-  if (uncured === null) return [];
-  const { kind, record } = uncured;
+export function claimUnfixed({ run, unfixed }: FoundAdvice): readonly Claim[] {
+  if (unfixed === null) return [];
+  const { kind, record } = unfixed;
   const column = getKindColumn(kind);
   const text = joinPresent(
     'No tested change prevents this.',
@@ -62,7 +62,7 @@ export function claimUncured({ run, uncured }: FoundAdvice): readonly Claim[] {
   return [{ ...createClaim('remains', text, column, [record]), as_written: true }];
 }
 
-/** Returns the catalog's text on why the damage is left and what would help; empty if it has none. */
+/** Returns the catalog's text on why the problem is left and what would help; empty if it has none. */
 function findWayOut(run: TriedRun, measure: ClaimedMeasure): string {
   if (measure === 'at_stake') return '';
   const ofHazards = findColumnHazards(run, measure).map((name) =>
@@ -79,7 +79,7 @@ function quoteCause(run: TriedRun, measure: ClaimedMeasure): string {
   return text.length <= CAUSE_CHARACTERS_MAX ? text : '';
 }
 
-/** Words the damage: `loses 3 messages`. Counts are omitted at another rate, where they would mislead. */
+/** Words the problem: `loses 3 messages`. Counts are omitted at another rate, where they would mislead. */
 function describeOutcome({ run, hasOwnTraffic }: Remainder, measure: ClaimedMeasure): string {
   const { scorecard, services } = run.result;
   const value = readMeasure(scorecard, measure);

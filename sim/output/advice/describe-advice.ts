@@ -7,7 +7,7 @@ import type { FixEvidence, FoundAdvice, FoundFix, RecordedRun, TestedPatch } fro
 import { NOT_TESTED } from '../words/create-answer.ts';
 import type { OpenProblem, StepTable } from '../../analysis/result/advice-steps.ts';
 import type { OtherRuns } from '../../analysis/result/other-runs.ts';
-import { claimChecked, claimRemainder, claimUncured } from './claims.ts';
+import { claimChecked, claimRemainder, claimUnfixed } from './claims.ts';
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
 import { contrastScorecards } from '../scorecard/scorecard-words.ts';
 import { describeChoices } from './choices.ts';
@@ -240,5 +240,5 @@ function describeNoFix(found: FoundAdvice, choice: Advice['choice']): Preventive
   const sentence = joinPresent(describeUntested(found), procedure || describeOpenFactor(found.openFactor));
   return isMinor && sentence === ''
     ? { ...BLANK, sentence: 'No change is needed for this run.', coverage: '', kind: 'no_change' }
-    : { ...BLANK, sentence, coverage, caveats, claims: claimUncured(found) };
+    : { ...BLANK, sentence, coverage, caveats, claims: claimUnfixed(found) };
 }

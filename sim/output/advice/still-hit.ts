@@ -6,7 +6,7 @@ import { getColumn, type Scorecard } from '../../analysis/scorecard/scorecard.ts
 import { formatSeconds, formatShortList, list, NAMES_MAX, quote } from '../../text/phrases.ts';
 
 /**
- * Names the services that are still affected, beginning with the origin of the damage. Empty unless the service graph
+ * Names the services that are still affected, beginning with the origin of the problem. Empty unless the service graph
  * shows who waited, or who was hit in a system of several services.
  */
 export function nameStillHit(

@@ -1,6 +1,6 @@
 // Invented steps become rows, so that no change appears twice.
 import { expect, test } from 'vitest';
-import type { CureContext } from '../../../sim/fixes/advice/context.ts';
+import type { FixContext } from '../../../sim/fixes/advice/context.ts';
 import { arrangeRows } from '../../../sim/fixes/advice/rows.ts';
 import type { Plan } from '../../../sim/fixes/candidates/complete.ts';
 import { createEdit, type Edits, mergeEdits } from '../../../sim/fixes/edits/edit.ts';
@@ -24,11 +24,11 @@ function arrange(steps: readonly string[], hardening: readonly string[] = []) {
     }),
   });
   const searcher = { own, complete: (plan: Plan) => mergeEdits(...plan), trials: { baseline: { run: {} } } };
-  const cure = { searcher, steps: steps.map(create), hardening: { steps: hardening.map(create) } };
+  const fix = { searcher, steps: steps.map(create), hardening: { steps: hardening.map(create) } };
   const { done, value } = arrangeRows({
-    cure,
+    fix,
     options: {},
-  } as unknown as CureContext).next();
+  } as unknown as FixContext).next();
   const rows = done === true ? value : [];
   expect(runs).toHaveLength(rows.length);
   return rows.map(({ role, edits }) => `${role} ${edits.map(({ target }) => target).join(' ')}`);

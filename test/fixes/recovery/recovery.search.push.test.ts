@@ -10,7 +10,7 @@ import { listRescues } from '../../../sim/fixes/recovery/moves/rescues.ts';
 import { identifyMoves, type RecoveryMove } from '../../../sim/fixes/recovery/move.ts';
 import type { PlanRun } from '../../../sim/fixes/recovery/rehearsal.ts';
 import { shortenTexts } from '../../../reports/data/short-names.ts';
-import { recoverRun } from '../../../sim/fixes/cure-run.ts';
+import { recoverRun } from '../../../sim/fixes/fix-run.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { auditPlan, plantDefinitions } from '../../../bench/recovery/oracle.ts';
 import { listSacrifices, planRecovery } from '../../../sim/fixes/recovery/recover.ts';

@@ -1,6 +1,6 @@
 // A step that later steps have made useless in its own run stays only if another run shows its gain.
 import { expect, test } from 'vitest';
-import type { CureStep } from '../../../sim/fixes/search/choose-steps.ts';
+import type { FixStep } from '../../../sim/fixes/search/choose-steps.ts';
 import type { FixCase } from '../../../sim/fixes/search/fix-case.ts';
 import type { FixSearcher } from '../../../sim/fixes/search/searcher.ts';
 import { omitIdle } from '../../../sim/fixes/search/weigh-steps.ts';
@@ -11,7 +11,7 @@ import { makeCaseSubject } from '../../../sim/fixes/trials/case-subject.ts';
 const [own, shorter, longer] = ['own', 'shorter', 'longer'].map(
   (name) => ({ subject: makeCaseSubject('judged', name) }) as FixCase,
 );
-const step: CureStep = { moves: [], need: { kind: 'duplicates', each: own! } };
+const step: FixStep = { moves: [], need: { kind: 'duplicates', each: own! } };
 const limit = { kind: 'duplicates', isPresent: true, isTolerated: () => false } as const;
 
 function* answer<Result>(result: Result): Steps<Result> {
@@ -32,5 +32,5 @@ test.each([
       answer({ gains: each === gaining ? gains : [], costs: [] }),
   } as unknown as FixSearcher;
   const { value } = omitIdle(searcher, [step], [], [limit], [shorter!, longer!]).next();
-  expect((value as readonly CureStep[]).map(({ need }) => need!.each)).toEqual(quoted);
+  expect((value as readonly FixStep[]).map(({ need }) => need!.each)).toEqual(quoted);
 });

@@ -10,7 +10,7 @@ import {
 import { DEFAULT_VERSION, getVersion, versions as allVersions } from '../../../catalog/versions/versions.ts';
 import type { RunReport } from '../../../output/report-data/format/run-report.ts';
 import { toOverrides } from '../../../fixes/edits/change.ts';
-import { cureRun } from '../../../fixes/cure-run.ts';
+import { fixRun } from '../../../fixes/fix-run.ts';
 import type { ScenarioRunner } from '../../../fixes/trials/trials.ts';
 import { findEndings } from '../../../scenario/chaos/endings.ts';
 import { listWrittenRows } from '../../../scenario/chaos/repeats.ts';
@@ -112,7 +112,7 @@ export class PlayedRun {
       run: runVariant,
       command: () => '',
     };
-    const search = cureRun(this.scenario, run, { createRunner: () => runner }, { goal: 'damage' });
+    const search = fixRun(this.scenario, run, { createRunner: () => runner }, { goal: 'damage' });
     return () => {
       const step = search.next();
       if (step.done !== true) return null;

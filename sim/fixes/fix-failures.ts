@@ -8,9 +8,9 @@ import type { Scenario } from '../scenario/model.ts';
 import { tryIfValid } from './edits/change.ts';
 import { type Edits, identifyEdits, listChanges } from './edits/edit.ts';
 import { createReader, reread } from './edits/reread.ts';
-import { adviseOnCure } from './advice/advise.ts';
+import { adviseOnFix } from './advice/advise.ts';
 import { StepChooser } from './search/choose-steps.ts';
-import type { FoundCure } from './search/cure.ts';
+import type { ChosenFix } from './search/choose-fix.ts';
 import { type FixCase, createCase } from './search/fix-case.ts';
 import { goalKinds } from './search/goals.ts';
 import { listChoices } from './search/offers.ts';
@@ -43,7 +43,7 @@ export interface JudgedFailure<Run> {
   readonly judge: (fixed: Scenario, run: Run) => readonly (ScorecardColumn | null)[];
 }
 
-export interface FailuresToCure<Run> extends Pick<FixSearchOptions, 'undo' | 'effort' | 'listFindings'> {
+export interface FailuresToFix<Run> extends Pick<FixSearchOptions, 'undo' | 'effort' | 'listFindings'> {
   readonly scenario: Scenario;
   /** The worst first. */
   readonly failed: readonly JudgedFailure<Run>[];
@@ -56,7 +56,7 @@ export interface FailuresToCure<Run> extends Pick<FixSearchOptions, 'undo' | 'ef
   readonly command?: ScenarioRunner['command'];
 }
 
-export interface CuredFailures<Run> {
+export interface FixForFailures<Run> {
   readonly edits: Edits;
   /** The steps that are safe by themselves. */
   readonly listParts: () => AnalysedRounds<readonly Edits[], Run>;
@@ -64,9 +64,9 @@ export interface CuredFailures<Run> {
 }
 
 /** Searches for one fix of all the failures. Returns null if no change helps. */
-export function* cureFailures<Run extends TriedRun>(
-  request: FailuresToCure<Run>,
-): AnalysedRounds<CuredFailures<Run> | null, Run> {
+export function* fixFailures<Run extends TriedRun>(
+  request: FailuresToFix<Run>,
+): AnalysedRounds<FixForFailures<Run> | null, Run> {
   const { scenario, failed, passed, undo = [], allowsChoices, command = () => '' } = request;
   // The whole runs are kept here, because the caller's judge reads more than a trial stores.
   const wholeRuns = new WeakMap<AnalysedResult, Run>();
@@ -76,15 +76,15 @@ export function* cureFailures<Run extends TriedRun>(
   const run = yield* perform(runOnce(worst));
   if (run === null || run.result.verdict === 'unknown') return null;
   const trials = new Trials(worst, run, createReader(worst), request.effort);
-  const fix = createFixer(scenario, trials.baseline);
+  const applyEdits = createFixer(scenario, trials.baseline);
   const toCase = ({ name, seed, stage, judge }: JudgedFailure<Run>): FixCase => {
     const measure = ({ edits, run: { result } }: Trial) =>
-      measureFailed(result, judge(fix(edits)!, wholeRuns.get(result)!));
+      measureFailed(result, judge(applyEdits(edits)!, wholeRuns.get(result)!));
     return createCase(
       trials,
       { subject: makeCaseSubject('judged', name), traffic: 'own', judge: measure },
       (_, edits) => {
-        const fixed = fix(edits);
+        const fixed = applyEdits(edits);
         return fixed === null ? undefined : { seed, changes: [], stage: () => stage(fixed) };
       },
     );
@@ -103,7 +103,7 @@ export function* cureFailures<Run extends TriedRun>(
     isExpected: true,
   }));
   const chooser = new StepChooser(searcher, { hardens: true });
-  yield* perform(chooser.cure(limits));
+  yield* perform(chooser.fix(limits));
   // A step for one failure can make another fail, so all are run again until none gets a further step.
   for (let stepsBefore = -1; stepsBefore < chooser.steps.length;) {
     stepsBefore = chooser.steps.length;
@@ -120,7 +120,7 @@ export function* cureFailures<Run extends TriedRun>(
     longer: [],
     failsElsewhere: false,
   };
-  const cure = {
+  const fix = {
     searcher,
     cases,
     limits,
@@ -130,8 +130,8 @@ export function* cureFailures<Run extends TriedRun>(
   };
   return {
     edits: omitFaults(searcher.complete(chooser.plan)),
-    listParts: () => perform(listSafeParts(cure)),
-    advise: () => perform(adviseOnCure({ cure, scenario: worst, run, runner: { command }, options: {} })),
+    listParts: () => perform(listSafeParts(fix)),
+    advise: () => perform(adviseOnFix({ fix, scenario: worst, run, runner: { command }, options: {} })),
   };
 }
 
@@ -174,7 +174,7 @@ function measureFailed(
   };
 }
 
-function* listSafeParts({ searcher, steps }: FoundCure): Steps<readonly Edits[]> {
+function* listSafeParts({ searcher, steps }: ChosenFix): Steps<readonly Edits[]> {
   const parts: Edits[] = [];
   for (const { moves } of steps.length > 1 ? steps : [])
     if ((yield* searcher.run(moves)) !== null && (yield* searcher.isSafe(moves)))

@@ -4,12 +4,12 @@ import type { Scenario } from '../scenario/model.ts';
 import { hasOwnGuesses } from '../scenario/series.ts';
 import { formatChange } from './edits/change.ts';
 import type { Edits } from './edits/edit.ts';
-import { adviseOnCure } from './advice/advise.ts';
-import { type CureContext, listPatchedMoves, recordRun } from './advice/context.ts';
+import { adviseOnFix } from './advice/advise.ts';
+import { type FixContext, listPatchedMoves, recordRun } from './advice/context.ts';
 import { findWorseCase } from './advice/worse-run.ts';
 import { isWorseRun } from './search/compare.ts';
-import { findRunCure } from './search/cure.ts';
-import { type CheckedRun, type DamageLimit, listDamageLimits } from './search/goals.ts';
+import { chooseFix } from './search/choose-fix.ts';
+import { type CheckedRun, type ProblemLimit, listProblemLimits } from './search/goals.ts';
 import { type FullSize, createFullSizeCase } from './search/full-size.ts';
 import {
   type ReductionTools,
@@ -33,13 +33,13 @@ import { type ScenarioRunner, type Steps, Trials, type TriedRun } from './trials
 import type { FoundFix } from './found-fix.ts';
 import { listVariedRuns } from './advice/varied-runs.ts';
 
-type WrittenRun = Pick<CureContext, 'scenario' | 'run'> & {
+type WrittenRun = Pick<FixContext, 'scenario' | 'run'> & {
   readonly runner: ScenarioRunner;
   readonly options: FixSearchOptions;
 };
 
 /** Null if a limit has ended the run. */
-export function* cureRun(
+export function* fixRun(
   scenario: Scenario,
   run: CheckedRun,
   tools: ReductionTools,
@@ -47,7 +47,7 @@ export function* cureRun(
 ): Pausing<FoundFix | null> {
   if (run.result.verdict === 'unknown') return null;
   const runner = tools.createRunner(scenario);
-  const limits = listDamageLimits(scenario, run, options.goal ?? 'hardening');
+  const limits = listProblemLimits(scenario, run, options.goal ?? 'hardening');
   const present = summedKinds.filter(
     (each) => each !== 'expectations' && limits.some(({ kind, isPresent }) => isPresent && kind === each),
   );
@@ -58,8 +58,8 @@ export function* cureRun(
   const context = reduction
     ? yield* searchReduced(written, reduction, limits)
     : yield* searchAsWritten(written, limits);
-  const { trials } = context.cure.searcher;
-  return { ...(yield* performSteps(measureCure(context), trials, runner)), recovery };
+  const { trials } = context.fix.searcher;
+  return { ...(yield* performSteps(measureFix(context), trials, runner)), recovery };
 }
 
 /** Plans the recovery. It only uses a reduction that has all queues, because a plan names those that it rescues. */
@@ -84,32 +84,32 @@ export function* recoverRun(
 
 function* searchAsWritten(
   written: WrittenRun,
-  limits: readonly DamageLimit[],
+  limits: readonly ProblemLimit[],
   toFullSize?: (reduced: Trials) => FullSize,
-): Pausing<CureContext> {
+): Pausing<FixContext> {
   const { scenario, run, runner, options } = written;
   const { effort, madeTrials, listFindings, goal = 'hardening', undo = [] } = options;
   const trials = new Trials(scenario, run, runner.read, effort, madeTrials);
-  const steps = findRunCure(trials, new SafetyGate(trials, listFindings), {
+  const steps = chooseFix(trials, new SafetyGate(trials, listFindings), {
     limits,
     variationsMax: options.variationsMax,
     fullSize: toFullSize?.(trials),
     hardens: goal === 'hardening',
     proposed: listUndoMoves(scenario, undo),
   });
-  return { ...written, cure: yield* performSteps(steps, trials, runner) };
+  return { ...written, fix: yield* performSteps(steps, trials, runner) };
 }
 
 /** Searches the reduced scenario. If the fix is worse or cannot be run at full size, it searches again there. */
 function* searchReduced(
   written: WrittenRun,
   reduction: ScenarioReduction,
-  limits: readonly DamageLimit[],
-): Pausing<CureContext> {
+  limits: readonly ProblemLimit[],
+): Pausing<FixContext> {
   const { scenario, run, runner, options } = written;
   const extend = reduction.changes === null ? createExtender(reduction, written) : (edits: Edits) => edits;
   const trials = new Trials(scenario, run, runner.read, Infinity, options.madeTrials);
-  const { cure } = yield* searchAsWritten(
+  const { fix } = yield* searchAsWritten(
     { ...reduction, options },
     scaleLimits(limits, run.result, reduction.run.result),
     (small) => ({
@@ -118,13 +118,13 @@ function* searchReduced(
     }),
   );
   const reduced = { ...reduction, extend };
-  const plan = listPatchedMoves(cure);
-  if (plan.length === 0) return { ...written, cure, reduced };
+  const plan = listPatchedMoves(fix);
+  if (plan.length === 0) return { ...written, fix, reduced };
   const quietly = { ...runner, onRunsLeft: () => runner.onRunsLeft?.(0) };
-  const confirmed = yield* performSteps(trials.test(extend(cure.searcher.complete(plan))), trials, quietly);
+  const confirmed = yield* performSteps(trials.test(extend(fix.searcher.complete(plan))), trials, quietly);
   return confirmed === null || isWorse(run, confirmed.run)
     ? yield* searchAsWritten(written, limits)
-    : { ...written, cure, reduced: { ...reduced, confirmed } };
+    : { ...written, fix, reduced: { ...reduced, confirmed } };
 }
 
 /** True if the total of a failure is worse. Waits, refusals and a lost race are ignored: a good fix can have them. */
@@ -136,10 +136,10 @@ function isWorse(before: TriedRun, after: TriedRun): boolean {
   return isWorseRun(measureTotals(before.result), sizes, failureKinds);
 }
 
-function* measureCure(context: CureContext): Steps<Omit<FoundFix, 'recovery'>> {
+function* measureFix(context: FixContext): Steps<Omit<FoundFix, 'recovery'>> {
   const { reduced, ...whole } = context;
   const worse = yield* findWorseCase(context);
-  const advice = yield* adviseOnCure(context, worse);
+  const advice = yield* adviseOnFix(context, worse);
   return {
     set: advice?.patch?.set ?? [],
     scenario: whole.scenario,

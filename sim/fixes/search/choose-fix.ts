@@ -9,33 +9,33 @@ import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { Edits } from '../edits/edit.ts';
 import type { SafetyGate } from '../safety/safety-gate.ts';
 import type { Steps, Trials } from '../trials/trials.ts';
-import { type CureStep, StepChooser, listMoves } from './choose-steps.ts';
+import { type FixStep, StepChooser, listMoves } from './choose-steps.ts';
 import { isWorseRun, spoilsFix } from './compare.ts';
 import { type FixCase, createOwnCase } from './fix-case.ts';
 import type { FullSize } from './full-size.ts';
-import { type DamageLimit, isFailure, selectForOtherRuns } from './goals.ts';
+import { type ProblemLimit, isFailure, selectForOtherRuns } from './goals.ts';
 import { listChoices } from './offers.ts';
 import { type RunCases, listOtherFaults, prepareRunCases } from './run-cases.ts';
 import { FixSearcher } from './searcher.ts';
-import { cureCosts, omitIdle, weighSteps } from './weigh-steps.ts';
+import { fixCosts, omitIdle, weighSteps } from './weigh-steps.ts';
 
-export interface FoundCure {
+export interface ChosenFix {
   readonly searcher: FixSearcher;
   readonly cases: RunCases;
-  readonly limits: readonly DamageLimit[];
+  readonly limits: readonly ProblemLimit[];
   /** Runs a fix at full size. Only given if the scenario is a reduced one. */
   readonly fullSize?: FullSize | undefined;
   /** The required steps. */
-  readonly steps: readonly CureStep[];
+  readonly steps: readonly FixStep[];
 
   /** The optional steps, and the other faults that they were run in. Null if hardening was not asked for. */
-  readonly hardening: { readonly steps: readonly CureStep[]; readonly faults: readonly FixCase[] } | null;
+  readonly hardening: { readonly steps: readonly FixStep[]; readonly faults: readonly FixCase[] } | null;
   /** Changes against the remaining damage that only the user can decide on, such as a longer TTL. */
-  readonly choices: readonly CureStep[];
+  readonly choices: readonly FixStep[];
 }
 
-interface CureRequest {
-  readonly limits: readonly DamageLimit[];
+interface FixRequest {
+  readonly limits: readonly ProblemLimit[];
   readonly hardens: boolean;
   /** Runs a fix at full size. Only given if the scenario is a reduced one. */
   readonly fullSize?: FullSize | undefined;
@@ -43,24 +43,24 @@ interface CureRequest {
   readonly variationsMax?: number | undefined;
 }
 
-export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequest): Steps<FoundCure> {
+export function* chooseFix(trials: Trials, gate: SafetyGate, request: FixRequest): Steps<ChosenFix> {
   const { limits, fullSize, proposed } = request;
   const cases = yield* prepareRunCases(trials, createOwnCase(trials), limits, request.variationsMax);
   const searcher = new FixSearcher(trials, cases.own, gate, { proposed, longer: cases.longer });
 
   // Steps 1 to 3: fix the user's run, then its variations, then any damage that those steps add to the user's run.
   const chooser = new StepChooser(searcher);
-  yield* chooser.cure(limits);
+  yield* chooser.fix(limits);
   const ofOwnRun = [...chooser.steps];
   const others = cases.others.filter(({ check }) => check !== 'longer_run');
   // Each further step means that all runs are made again, so the runs that are most likely to need one come first.
   const unlike = others.filter((each) => each.check !== undefined || cases.worse.includes(each));
   for (const some of [unlike, others]) yield* chooser.cover(selectForOtherRuns(limits), some);
-  yield* cureCosts(searcher, chooser, limits, others);
-  yield* chooser.cure(limits);
+  yield* fixCosts(searcher, chooser, limits, others);
+  yield* chooser.fix(limits);
   // Step 4: fix what only shows at full size.
   const ofFullSize = fullSize ? yield* selectForFullSize(searcher, chooser.plan, limits, fullSize) : [];
-  if (fullSize) yield* chooser.cure(ofFullSize, fullSize.each);
+  if (fullSize) yield* chooser.fix(ofFullSize, fullSize.each);
   const further = yield* omitHarmful(searcher, listMoves(ofOwnRun), chooser.steps.slice(ofOwnRun.length));
   const weighed = yield* weighSteps(searcher, [...ofOwnRun, ...further], limits, others);
   const harmless = yield* omitHarmful(searcher, [], weighed);
@@ -68,9 +68,9 @@ export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequ
 
   // Choices are not offered against waits, because a shorter wait does not justify changing the application.
   const choosing = new StepChooser(searcher, { base: listMoves(steps), offer: listChoices });
-  yield* choosing.cure(limits.filter(({ kind }) => kind !== 'wait' && kind !== 'late'));
+  yield* choosing.fix(limits.filter(({ kind }) => kind !== 'wait' && kind !== 'late'));
   if (fullSize)
-    yield* choosing.cure(yield* selectForFullSize(searcher, choosing.plan, limits, fullSize), fullSize.each);
+    yield* choosing.fix(yield* selectForFullSize(searcher, choosing.plan, limits, fullSize), fullSize.each);
 
   // Hardening is skipped if the user's fault needs no fix, because its steps would read as that fix.
   const isDamaged = steps.length > 0 || cases.failsElsewhere;
@@ -85,15 +85,15 @@ export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequ
 }
 
 /**
- * The damage to search for at full size. Splits are left out, because one run cannot judge a race, and waits, because
+ * The problems to search for at full size. Splits are left out, because one run cannot judge a race, and waits, because
  * they do not depend on the rate. So is what the reduced run still has, where the same offers have already failed.
  */
 function* selectForFullSize(
   searcher: FixSearcher,
   plan: Plan,
-  limits: readonly DamageLimit[],
+  limits: readonly ProblemLimit[],
   fullSize: FullSize,
-): Steps<readonly DamageLimit[]> {
+): Steps<readonly ProblemLimit[]> {
   const skipped = new Set<SummedKind>(['partitioned', 'wait', 'late']);
   for (const limit of limits) if (yield* searcher.isLeft(plan, limit)) skipped.add(limit.kind);
   return fullSize.limits.filter(({ kind }) => !skipped.has(kind));
@@ -103,11 +103,11 @@ function* selectForFullSize(
 function* omitHarmful(
   searcher: FixSearcher,
   base: Plan,
-  steps: readonly CureStep[],
-): Steps<readonly CureStep[]> {
+  steps: readonly FixStep[],
+): Steps<readonly FixStep[]> {
   const before = (yield* searcher.measure(base, searcher.own, 'lost'))!;
   const written = (yield* searcher.measure([], searcher.own, 'lost'))!;
-  function* harms(some: readonly CureStep[]): Steps<boolean> {
+  function* harms(some: readonly FixStep[]): Steps<boolean> {
     const after = yield* searcher.measure([...base, ...listMoves(some)], searcher.own, 'lost');
     if (after === null) return true;
     return base.length === 0 ? isWorseRun(before, after, failureKinds) : spoilsFix(written, before, after);
@@ -146,16 +146,16 @@ function listKnownRisks(searcher: FixSearcher, plan: Plan): Plan {
   return risks;
 }
 
-/** Adds steps for the known risks, and then for the damage that the usual faults of `survives` still do. */
+/** Adds steps for the known risks, and then for the problems that the usual faults of `survives` still cause. */
 function* harden(
   searcher: FixSearcher,
-  steps: readonly CureStep[],
+  steps: readonly FixStep[],
   risks: Plan,
-  limits: readonly DamageLimit[],
+  limits: readonly ProblemLimit[],
   faults: readonly FixCase[],
-): Steps<readonly CureStep[]> {
+): Steps<readonly FixStep[]> {
   const base = listMoves(steps);
-  const ofRisks: CureStep[] = [];
+  const ofRisks: FixStep[] = [];
   for (const move of risks)
     if (yield* searcher.isSafe([...base, ...listMoves(ofRisks), move])) ofRisks.push({ moves: [move] });
   const chooser = new StepChooser(searcher, { base: [...base, ...listMoves(ofRisks)], hardens: true });
@@ -165,6 +165,6 @@ function* harden(
     return isFailure(limit) ? { ...limit, isTolerated } : [];
   });
   yield* chooser.cover(goal, faults);
-  if (ofRisks.length + chooser.steps.length > 0) yield* chooser.cure(limits);
+  if (ofRisks.length + chooser.steps.length > 0) yield* chooser.fix(limits);
   return yield* omitHarmful(searcher, base, [...ofRisks, ...chooser.steps]);
 }
