@@ -35,6 +35,8 @@ export type AdverseReason = Exclude<JobReason, 'lost_in_buffer' | 'draining' | '
 
 const CALL_REASONS: ReadonlySet<JobReason> = new Set(['timed_out', 'call_failed', 'no_reply']);
 
+const DEAD_LETTER_REASONS: ReadonlySet<JobReason> = new Set(['dead_letter_unroutable', 'dead_letter_cycle']);
+
 /** One symptom for each way in which jobs ended badly. */
 export function listMessageSymptoms(groups: readonly JobGroup[], facts: JobFacts): readonly Symptom[] {
   const adverse = groups.filter(endedBadly);
@@ -92,7 +94,10 @@ function measureEnding(groups: readonly JobGroup[], facts: JobFacts): Symptom {
   };
 }
 
-/** Only the broker's counters tell whether another queue kept a lost message, or a running queue holds one back. */
+/**
+ * Only the broker's counters tell whether a discarded dead letter broke a promise, another queue kept a lost message, or
+ * a running queue holds one back.
+ */
 function summariseGroup(group: JobGroup, facts: JobFacts): ProblemSummary {
   const { messages } = facts;
   const { confirmed } = group;
@@ -102,6 +107,7 @@ function summariseGroup(group: JobGroup, facts: JobFacts): ProblemSummary {
     confirmed,
   };
   const lost = confirmed ? messages.confirmed_lost : messages.unconfirmed_lost;
+  if (DEAD_LETTER_REASONS.has(group.reason) && lost > 0) return { ...summary, kind: 'lost' };
   if (summary.kind === 'lost' && lost === 0 && messages.lost_from_queue > 0)
     return { ...summary, isInOneQueue: true };
   const isHeldBack = findWaitKind(summary) === 'not_consumed' && messages.held_back > 0;

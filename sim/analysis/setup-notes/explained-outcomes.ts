@@ -65,7 +65,7 @@ const explained: { readonly [Kind in Note['kind']]?: readonly NotedKind[] } = {
   policy_overridden: ['none', 'not_consumed', 'duplicates', 'queued_twice'],
   policy_overruled: ['dropped'],
   death_header_kept: ['lost', 'not_consumed', 'dropped'],
-  dead_letters_in_circles: ['dropped'],
+  dead_letters_in_circles: ['lost'],
 };
 
 const QUEUED: readonly JobReason[] = ['draining', 'growing', 'stalled', 'unattended'];
@@ -172,6 +172,8 @@ export function isReason(note: Note, effect: HeadlineEffect): boolean {
     !clients.includes(note.workload)
   )
     return false;
+  // The notes on losses say that messages are gone, but other queues still have these.
+  if (problem.isInOneQueue) return false;
   const isOfBacklog =
     reason === null && OF_PACE.has(note.kind) && ['not_consumed', 'long_wait'].includes(outcome);
   if (!isOfBacklog && explained[note.kind]?.includes(outcome) !== true) return false;

@@ -145,7 +145,7 @@ function concludeRuns({ cells, problems, worst }: SweepFacts): SetConclusion {
   const loss =
     isLossless &&
     !isDuplicated(seen) &&
-    !problems.some(({ kind, isEmpty }) => kind === 'none' && !isEmpty) &&
+    !problems.some(({ kind, isEmpty, isOutOfOrder }) => kind === 'none' && !isEmpty && !isOutOfOrder) &&
     seen.kind !== 'none'
       ? '; no message was lost'
       : '';

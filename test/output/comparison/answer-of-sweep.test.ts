@@ -225,3 +225,10 @@ test('the seeds of one scenario name no configuration', () => {
     'came with',
   );
 });
+
+test('seeds that stall beside seeds that are only out of order have lost no message', () => {
+  const problems = [readHeadlineName('long_wait'), readHeadlineName('out_of_order')];
+  const cells = [cell('only', waits(20), { worst: problems[0]! })];
+  const { sentence } = buildSweepAnswer({ cells, recommendations: recommend(cells), problems, worst: null });
+  expect(sentence).toContain('; no message was lost');
+});
