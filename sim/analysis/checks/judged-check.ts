@@ -117,9 +117,12 @@ export const makeDemand = defineStatements<DemandSubjects>();
 export const makeSighting = defineStatements<SightingSubjects>();
 export const makeCheckRemark = defineStatements<CheckRemarkSubjects>();
 
-/** Equal for the same expectation in each run of a scenario. */
-export function identifyCheck({ expected, impliedBy }: JudgedCheck): string {
-  return JSON.stringify([expected, impliedBy]);
+/** Equal for the same expectation in each run of a scenario, on whichever line. A described check keeps its key. */
+export function identifyCheck({ expected, impliedBy, key }: JudgedCheck & { readonly key?: string }): string {
+  return (
+    key ??
+    JSON.stringify([expected, impliedBy], (field, value: unknown) => (field === 'line' ? undefined : value))
+  );
 }
 
 /** Puts `path` in front of the paths of expectations. */

@@ -10,7 +10,7 @@ import type { DamageFault } from '../result/damage-shares.ts';
 import type { Scorecard } from '../result/measured-run.ts';
 import type { MeasuredProblem } from '../result/problems.ts';
 import type { ScorecardColumn } from '../result/scorecard-columns.ts';
-import type { WaitCause, MeasuredWaitCause } from '../result/wait-cause.ts';
+import { lastsToEnd, type WaitCause, type MeasuredWaitCause } from '../result/wait-cause.ts';
 import type { JobGroup } from '../result/work.ts';
 import type { DescribedCause, TracedCause, RecordedCause } from '../causes/chain/cause-list.ts';
 import type { TracingFacts } from '../causes/chain/problem-tracer.ts';
@@ -104,6 +104,17 @@ export function selectAdverse<Problem extends AnalysedProblem>(
 /** The recorded causes of some problems, each once, in their order. */
 export function listCauses<Cause>(problems: readonly AnalysedProblem<Cause>[]): readonly Cause[] {
   return [...new Set(problems.flatMap(({ evidence }) => evidence.causes))];
+}
+
+/** The causes of waits that last to the end of the run, each with the worst problem that it belongs to. */
+export function mapEndlessWaits<Cause, Wait extends MeasuredWaitCause>(
+  problems: readonly AnalysedProblem<Cause, Wait>[],
+): ReadonlyMap<Wait, AnalysedProblem<Cause, Wait>> {
+  const owners = new Map<Wait, AnalysedProblem<Cause, Wait>>();
+  for (const problem of problems)
+    for (const waitCause of problem.evidence.waitCauses.filter(lastsToEnd))
+      if (!owners.has(waitCause)) owners.set(waitCause, problem);
+  return owners;
 }
 
 /** Replaces the causes that are linked to their records with plain data, which can leave the process. */

@@ -18,7 +18,7 @@ import type { Rounds } from '../../runner/rounds.ts';
 import { planSingleFaults } from './space.ts';
 import { computeSettledUs, Stage } from './stage.ts';
 import type { RunResult, AnalysedResult } from '../../analysis/result/result.ts';
-import type { CountedProblem } from './counted-problem.ts';
+import { isAnyExpectation, type ProblemIdentity } from './counted-problem.ts';
 import { toTraitsKey } from '../../analysis/problems/problem-traits.ts';
 import { formatLabel } from '../../output/fix-text/instructions.ts';
 import { listLines } from '../../output/fix-text/edit-lines.ts';
@@ -73,12 +73,12 @@ function* runWithoutChange(
   seeds: readonly number[],
   options: FilterOptions,
 ): Rounds<{
-  readonly beside: readonly (readonly CountedProblem[])[];
+  readonly beside: readonly (readonly ProblemIdentity[])[];
   readonly before: readonly RunResult[];
 }> {
   const { scenario } = stage;
   const filter = new ProblemFilter(scenario, options);
-  const problems = findings.map(({ beside }) => [...beside]);
+  const problems = findings.map(({ beside }): ProblemIdentity[] => [...beside]);
   const before: RunResult[] = [];
   const runs = seeds.flatMap((count, nth) =>
     Array.from({ length: count }, (_, more) => ({ nth, seed: scenario.seed + more })),
@@ -90,7 +90,7 @@ function* runWithoutChange(
         const { nth, seed } = runs[place]!;
         if (run === null) return;
         // Other problems hide the failed expectations, which would look new once those are prevented.
-        problems[nth]!.push(...filter.selectFailures(run.result));
+        problems[nth]!.push(...filter.selectFailures(run));
         // The scenario's own seed is the one with which each finding was found.
         if (seed === scenario.seed) before.push(run.result);
         else problems[nth]!.push(...filter.select(run, findings[nth]!.placed));
@@ -125,7 +125,7 @@ const RUNS_MAX = 14;
 /** True if the problem is gone and no new one has appeared. */
 function isPrevented(
   { problem, placed }: SearchFinding,
-  beside: readonly CountedProblem[],
+  beside: readonly ProblemIdentity[],
   filter: ProblemFilter,
   run: ScenarioRun,
 ): boolean {
@@ -137,8 +137,9 @@ function isPrevented(
 }
 
 /** True for the same kind of problem on the same queue. Queue classes and hazards can change with the settings. */
-function isLike(a: CountedProblem, b: CountedProblem): boolean {
-  if (a.kind === 'expectation') return b.kind === a.kind && a.subjects[0] === b.subjects[0];
+function isLike(a: ProblemIdentity, b: ProblemIdentity): boolean {
+  if (a.kind === 'expectation')
+    return b.kind === a.kind && (a.subjects[0] === b.subjects[0] || [a, b].some(isAnyExpectation));
   const isSameQueue =
     a.queues.length === 0 || b.queues.length === 0 || a.queues.some((each) => b.queues.includes(each));
   return toTraitsKey(a) === toTraitsKey(b) && isSameQueue;

@@ -3,7 +3,6 @@
  * For an unavailable queue, that is `at: [{ time: end, queues: { orders: { state: down } } }]`.
  */
 import type { DescribedCause } from '../../analysis/causes/chain/cause-list.ts';
-import type { ProblemMetrics } from '../../analysis/result/problems.ts';
 import type { Failure, QueueAtEnd, RunResult } from '../../analysis/result/result.ts';
 import { type WaitCause, listWaitingWorkloads } from '../../analysis/result/wait-cause.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
@@ -14,19 +13,44 @@ import { describeMessageSymptom } from '../../output/single-run/message-sentence
 import { joinSentence } from '../../output/single-run/problem-sentences.ts';
 import { formatCounted, formatSeconds } from '../../text/phrases.ts';
 import type { Data } from '../../scenario/text/document.ts';
-import type { CountedProblem } from './counted-problem.ts';
+import type {
+  CountedProblem,
+  LongWait,
+  ProblemBasis,
+  ProblemIdentity,
+  SelectedProblem,
+} from './counted-problem.ts';
 import { countJobs, listMessageSymptoms } from '../../analysis/diagnosis/message-symptoms.ts';
 
-type ProblemDescription = Pick<CountedProblem, 'sentence' | 'plainSentence' | 'expect'>;
+type ProblemDescription = Omit<CountedProblem, keyof ProblemIdentity>;
 
-export function describeCause(cause: DescribedCause): ProblemDescription {
+/** `result` is that of the run in which the problem was selected. */
+export function describeProblem(
+  { basis, otherQueues = 0, ...problem }: SelectedProblem<DescribedCause, WaitCause>,
+  result: RunResult,
+): CountedProblem {
+  return mentionQueues({ ...problem, ...describeBasis(basis, result) }, otherQueues, 'other queue');
+}
+
+function describeBasis(
+  basis: ProblemBasis<DescribedCause, WaitCause>,
+  result: RunResult,
+): ProblemDescription {
+  if ('cause' in basis) return describeCause(basis.cause);
+  if ('groups' in basis) return describeGroups(basis.groups, result);
+  if ('waitCause' in basis) return describeEndlessWait(basis.waitCause, result);
+  if ('longWait' in basis) return describeLongWait(basis.longWait);
+  return describeFailure(result.failures[basis.failureIndex]!);
+}
+
+function describeCause(cause: DescribedCause): ProblemDescription {
   const { sentence, plainSentence, hazard, outcome, isConfirmed } = cause;
   const expected = { hazard, outcome, ...(isConfirmed && outcome !== 'duplicated' && { confirmed: '> 0' }) };
   return { sentence, plainSentence, expect: { causes: [expected] } };
 }
 
 /** The groups have the same reason and queue. */
-export function describeGroups(groups: readonly JobGroup[], result: RunResult): ProblemDescription {
+function describeGroups(groups: readonly JobGroup[], result: RunResult): ProblemDescription {
   const { work, messages, by_workload: byWorkload } = result;
   const facts = {
     work,
@@ -45,7 +69,7 @@ function countMessagesOfQueue(groups: readonly JobGroup[]): number {
   return Math.max(0, ...[...groupBy(groups, ({ consumers }) => consumers.join()).values()].map(countJobs));
 }
 
-export function describeEndlessWait(waitCause: WaitCause, result: RunResult): ProblemDescription {
+function describeEndlessWait(waitCause: WaitCause, result: RunResult): ProblemDescription {
   const { sentence, cause } = waitCause;
   return {
     sentence: cause === '' ? sentence : `${sentence} ${cause}.`,
@@ -53,36 +77,32 @@ export function describeEndlessWait(waitCause: WaitCause, result: RunResult): Pr
   };
 }
 
-/** Without `wait`, the sentence names no client. */
-export function describeLongWait(
-  wait: ProblemMetrics | undefined,
-  seconds: number,
-  maxOutage: number,
-): ProblemDescription {
+function describeLongWait({ client, seconds, limitSeconds }: LongWait): ProblemDescription {
   const waited = `waited ${formatSeconds(seconds)}`;
-  const clause = wait ? `Client "${wait.service}" ${waited}` : `A client ${waited} for the broker`;
+  const clause = client
+    ? `Client "${client.name}" ${waited} for a ${client.awaited}`
+    : `A client ${waited} for the broker`;
   return {
-    sentence: `${clause}. The limit is ${formatSeconds(maxOutage)}.`,
-    expect: { outage: `> ${maxOutage}s` },
+    sentence: `${clause}. The limit is ${formatSeconds(limitSeconds)}.`,
+    expect: { outage: `> ${limitSeconds}s` },
   };
 }
 
-export function describeFailure({ expected, observed }: Failure): ProblemDescription {
+function describeFailure({ expected, observed }: Failure): ProblemDescription {
   return {
     sentence: `Expected ${expected}, but ${observed === null ? 'there was no such value' : `got ${String(observed)}`}.`,
+    expected,
     expect: {},
   };
 }
 
-/** `queues` begins with those of the problem. Its sentence counts the rest, calling each `noun`. */
-export function addQueues(problem: CountedProblem, queues: readonly string[], noun: string): CountedProblem {
-  const more = queues.length - problem.queues.length;
-  if (more <= 0) return problem;
-  const likewise = ` The same applies to ${formatCounted(more, noun)}.`;
+/** Says that the problem concerns `count` more queues than its sentence names, calling each `noun`. */
+export function mentionQueues(problem: CountedProblem, count: number, noun: string): CountedProblem {
+  if (count <= 0) return problem;
+  const likewise = ` The same applies to ${formatCounted(count, noun)}.`;
   const { sentence, plainSentence } = problem;
   return {
     ...problem,
-    queues,
     sentence: sentence + likewise,
     ...(plainSentence !== undefined && { plainSentence: plainSentence + likewise }),
   };

@@ -1,4 +1,5 @@
 /** Results of experiments as plain data, which can be stored in a file. */
+import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import type { CountedProblem } from './counted-problem.ts';
 
@@ -18,12 +19,15 @@ export function listReached({ result }: ScenarioRun): readonly string[] {
 export interface Memory {
   /** True if this process runs the experiment when its result is unknown. */
   isMine(nth: number): boolean;
-  /** The result of an experiment. Null: its cluster could not form; undefined: the result is unknown. */
-  recall(nth: number): ExperimentResult | null | undefined;
+  /**
+   * The result of an experiment. Null: its cluster could not form; undefined: the result is unknown. `checks` are those
+   * of the run without faults, by which the expectations in an earlier release's results are identified.
+   */
+  recall(nth: number, checks: readonly CheckedExpectation[]): ExperimentResult | null | undefined;
   /** Stores a result. `chosen` describes an experiment that was chosen because of earlier results. */
   keep(nth: number, seen: ExperimentResult | null, chosen?: FaultTimes): void;
   /** Chosen experiments in the order of their numbers. Only set when no more experiments are run. */
-  readonly made?: readonly { readonly chosen: FaultTimes; readonly seen: ExperimentResult | null }[];
+  readonly made?: readonly { readonly nth: number; readonly chosen: FaultTimes }[];
 }
 
 /** The faults of an experiment: their ids and start times. */

@@ -7,39 +7,42 @@
  *   wait, duplicates        only beyond `--max-outage`, or with `--duplicates`
  *   failed expectations     only if nothing else counts
  *
- * A problem with several recorded causes counts once for each, because each may need its own fix.
+ * A problem with several recorded causes counts once for each, because each may need its own fix. No sentence is read or
+ * written here: describe-problem.ts words what was selected.
  */
-import type { DescribedCause } from '../../analysis/causes/chain/cause-list.ts';
+import type { DescribedCause, RecordedCause } from '../../analysis/causes/chain/cause-list.ts';
 import { judgeDamage } from '../../analysis/checks/judge-damage.ts';
+import { identifyCheck, type JudgedCheck } from '../../analysis/checks/judged-check.ts';
 import { compareTraits, type ProblemTraits } from '../../analysis/problems/problem-traits.ts';
-import { listCauses, type RecordedProblem, selectColumn } from '../../analysis/problems/problem.ts';
+import {
+  type AnalysedProblem,
+  listCauses,
+  mapEndlessWaits,
+  selectColumn,
+} from '../../analysis/problems/problem.ts';
 import { findUnawarePublishers } from '../../analysis/problems/unaware-publishers.ts';
 import { isContained } from '../../analysis/result/ordering.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 import { isBadEnding } from '../../analysis/result/problems.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import {
+  type MeasuredWaitCause,
   type WaitCause,
-  lastsToEnd,
   listConcerned,
   listWaitingWorkloads,
 } from '../../analysis/result/wait-cause.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import { findGroupColumn } from '../../analysis/scorecard/scorecard.ts';
-import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { HandlerModules } from '../../scenario/files/handler-modules.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { isSubscriber } from '../../scenario/workload-roles.ts';
-import { type CountedProblem, toFindingKey } from './counted-problem.ts';
 import {
-  addQueues,
-  describeCause,
-  describeEndlessWait,
-  describeFailure,
-  describeGroups,
-  describeLongWait,
-} from './describe-problem.ts';
+  type LongWait,
+  type ProblemIdentity,
+  type SelectedProblem,
+  toFindingKey,
+} from './counted-problem.ts';
 import { createQueueClassifier } from './queue-classes.ts';
 import type { TimedFault } from './stage.ts';
 
@@ -51,12 +54,22 @@ export interface FilterOptions {
   readonly handlers?: HandlerModules;
 }
 
-/** Filters the runs of one scenario. */
-export class ProblemFilter {
+/** What the filter reads of a run, with or without its sentences. */
+interface FilteredRun<Cause = RecordedCause, Wait = MeasuredWaitCause> {
+  readonly result: AnalysedResult;
+  readonly problems: readonly AnalysedProblem<Cause, Wait>[];
+  readonly judgement: { readonly checked: readonly JudgedCheck[] };
+}
+
+/** Filters the runs of one scenario. It hands their causes on as they are, so that a caller can word them. */
+export class ProblemFilter<
+  Cause extends RecordedCause & { readonly parts?: readonly Cause[] } = DescribedCause,
+  Wait extends MeasuredWaitCause = WaitCause,
+> {
   /** The publishers that never learn of a loss. */
   private readonly unaware: ReadonlySet<string>;
   /** What also happens without a fault does not count against other runs. */
-  private usual: ScenarioRun | null = null;
+  private usual: FilteredRun | null = null;
 
   constructor(
     private readonly scenario: Scenario,
@@ -66,12 +79,15 @@ export class ProblemFilter {
     this.unaware = findUnawarePublishers(scenario.workloads);
   }
 
-  setBaseline(run: ScenarioRun): void {
+  setBaseline(run: FilteredRun): void {
     this.usual = run;
   }
 
   /** Worst first, one for each finding. `placed` are the faults of the run. */
-  select(run: ScenarioRun, placed: readonly TimedFault[]): readonly CountedProblem[] {
+  select(
+    run: FilteredRun<Cause, Wait>,
+    placed: readonly TimedFault[],
+  ): readonly SelectedProblem<Cause, Wait>[] {
     if (run.result.verdict === 'unknown') return [];
     const { maxOutage, duplicates } = this.options;
     const columns = judgeDamage(run.result, {
@@ -80,7 +96,7 @@ export class ProblemFilter {
     });
     const mustRecover = !overlap(placed) && placed.every(({ fault }) => fault.isPermanent !== true);
     const mustFinish = mustRecover && placed.every(({ fault }) => fault.gone.length === 0);
-    const select = (column: (typeof columns)[number]): readonly RecordedProblem[] =>
+    const select = (column: (typeof columns)[number]): readonly AnalysedProblem<Cause, Wait>[] =>
       columns.includes(column) ? selectColumn(run.problems, column) : [];
     const stuck = mustRecover ? select('stuck') : [];
     const counted = [
@@ -94,27 +110,34 @@ export class ProblemFilter {
       ...(columns.includes('outage') ? selectLongWaits(run, maxOutage!) : []),
     ].toSorted(compareTraits);
     // Any other problem would explain the failed expectations, so they count only on their own.
-    const all = counted.length > 0 ? counted : this.selectFailures(run.result);
+    const all = counted.length > 0 ? counted : this.selectFailures(run);
     return [...groupBy(all, toFindingKey).values()].map(joinProblems);
   }
 
   /** The expectations that fail in this run, but not without a fault. */
-  selectFailures({ failures }: RunResult): readonly CountedProblem[] {
-    const usual = this.usual?.result.failures ?? [];
-    return failures
-      .filter((failure) => failure.gap === undefined && failure.by_default === undefined)
-      .filter(({ line, expected }) => !usual.some((each) => each.line === line && each.expected === expected))
-      .map((failure) => ({
-        kind: 'expectation',
+  selectFailures({ result, judgement }: FilteredRun): readonly SelectedProblem<never, never>[] {
+    const usual = this.usual?.result.failure_keys ?? [];
+    return result.failures.flatMap((failure, failureIndex) => {
+      const key = result.failure_keys[failureIndex]!;
+      if (failure.gap !== undefined || failure.by_default || usual.includes(key)) return [];
+      const check = judgement.checked.find((each) => identifyCheck(each) === key);
+      // Without a check, a step has not happened. Its key has its line, which changes when a scenario is minimised.
+      const subject = check ? key : 'step';
+      return {
+        kind: 'expectation' as const,
         // A missing value means that publishing has stopped, which is a different finding.
-        subjects: failure.observed === null ? [failure.expected, 'nothing'] : [failure.expected],
+        subjects: check?.observed === null ? [subject, 'nothing'] : [subject],
         ...NO_MESSAGES,
-        ...describeFailure(failure),
-      }));
+        basis: { failureIndex },
+      };
+    });
   }
 
   /** The recorded causes of lost, stranded or duplicated messages. */
-  private selectCauses(problem: RecordedProblem, { result }: ScenarioRun): readonly CountedProblem[] {
+  private selectCauses(
+    problem: AnalysedProblem<Cause, Wait>,
+    { result }: FilteredRun<Cause, Wait>,
+  ): readonly SelectedProblem<Cause, Wait>[] {
     const { kind } = problem;
     return this.listOwnCauses(problem).map((cause) => {
       // A message that never reached a queue has an empty queue name.
@@ -132,7 +155,7 @@ export class ProblemFilter {
         messages,
         queues,
         publishers,
-        ...describeCause(cause),
+        basis: { cause },
       };
     });
   }
@@ -141,10 +164,9 @@ export class ProblemFilter {
    * A run joins the same cause in many queues. It is taken apart, so that a queue's finding does not depend on how many
    * other queues the cluster has. Unconfirmed messages only count if their publisher cannot know that they failed.
    */
-  private listOwnCauses({ kind, evidence }: RecordedProblem): readonly DescribedCause[] {
+  private listOwnCauses({ kind, evidence }: AnalysedProblem<Cause, Wait>): readonly Cause[] {
     const outcome = kind === 'duplicates' ? 'duplicated' : findProblemColumn(kind);
-    const isOwn = ({ queues }: DescribedCause): boolean =>
-      evidence.groups.some(({ queue }) => queues.includes(queue));
+    const isOwn = ({ queues }: Cause): boolean => evidence.groups.some(({ queue }) => queues.includes(queue));
     return evidence.causes
       .filter((cause) => cause.outcome === outcome)
       .flatMap((cause) => (cause.parts?.some(isOwn) ? cause.parts.filter(isOwn) : cause))
@@ -155,7 +177,10 @@ export class ProblemFilter {
   }
 
   /** The messages of a problem for which neither a cause nor an endless wait stands, by their reason and queue. */
-  private selectUnexplained(problem: RecordedProblem, run: ScenarioRun): readonly CountedProblem[] {
+  private selectUnexplained(
+    problem: AnalysedProblem<Cause, Wait>,
+    run: FilteredRun<Cause, Wait>,
+  ): readonly SelectedProblem<Cause, Wait>[] {
     const { kind, evidence } = problem;
     const explained = this.listOwnCauses(problem).flatMap(({ queues }) => queues);
     const traced = run.result.diagnosis.problems.find(({ key }) => key === problem.key)?.causes ?? [];
@@ -183,18 +208,18 @@ export class ProblemFilter {
         kind,
         ...(areDeadLetters && { isOfDeadLetters: true }),
         ...locate(problem),
-        subjects: this.listClasses(queues),
+        subjects: areDeadLetters ? [] : this.listClasses(queues),
         hazard: areDeadLetters ? DEAD_LETTER_HAZARD : '',
         messages: own.reduce((sum, { jobs }) => sum + jobs, 0),
         queues,
         publishers: [...new Set(own.flatMap(({ publishers }) => publishers))],
-        ...describeGroups(own, run.result),
+        basis: { groups: own },
       };
     });
   }
 
   /** True if an endless wait stands for these messages, or if their consumers do not keep up without a fault either. */
-  private isExcusedBacklog({ reason, queue }: JobGroup, { problems }: ScenarioRun): boolean {
+  private isExcusedBacklog({ reason, queue }: JobGroup, { problems }: FilteredRun<Cause, Wait>): boolean {
     const isHeldUp = [...mapEndlessWaits(problems).keys()].some(
       ({ queues }) => queues.length === 0 || queues.includes(queue),
     );
@@ -204,7 +229,10 @@ export class ProblemFilter {
   }
 
   /** If a fault has removed nodes for good, their own clients may wait for ever. */
-  private selectEndlessWaits(run: ScenarioRun, placed: readonly TimedFault[]): readonly CountedProblem[] {
+  private selectEndlessWaits(
+    run: FilteredRun<Cause, Wait>,
+    placed: readonly TimedFault[],
+  ): readonly SelectedProblem<Cause, Wait>[] {
     const { result, problems } = run;
     const gone = new Set(placed.flatMap(({ fault }) => fault.gone));
     const frozen = new Set(placed.flatMap(({ fault }) => (fault.isStalled ? fault.nodes : [])));
@@ -213,7 +241,7 @@ export class ProblemFilter {
         outcome === 'stuck' ? queues : [],
       ),
     );
-    const counts = ({ kind }: RecordedProblem, { hazard, nodes, queues }: WaitCause): boolean => {
+    const counts = ({ kind }: AnalysedProblem<Cause, Wait>, { hazard, nodes, queues }: Wait): boolean => {
       switch (kind) {
         case 'queue_down':
           return (
@@ -238,7 +266,7 @@ export class ProblemFilter {
   }
 
   /** True if the run without faults has the same wait. */
-  private isUsual(waitCause: WaitCause): boolean {
+  private isUsual(waitCause: Wait): boolean {
     const names = listConcerned(waitCause);
     return (this.usual?.problems ?? [])
       .flatMap(({ evidence }) => evidence.waitCauses)
@@ -247,7 +275,11 @@ export class ProblemFilter {
       );
   }
 
-  private toEndlessWait(problem: RecordedProblem, waitCause: WaitCause, result: RunResult): CountedProblem {
+  private toEndlessWait(
+    problem: AnalysedProblem<Cause, Wait>,
+    waitCause: Wait,
+    result: AnalysedResult,
+  ): SelectedProblem<Cause, Wait> {
     const { kind } = problem;
     const { hazard, queues, messages } = waitCause;
     const clients = listWaitingWorkloads(waitCause);
@@ -268,7 +300,7 @@ export class ProblemFilter {
       messages,
       queues,
       publishers: traits.waiter === 'publisher' ? clients : [],
-      ...describeEndlessWait(waitCause, result),
+      basis: { waitCause },
     };
   }
 
@@ -282,60 +314,68 @@ const DEAD_LETTER_HAZARD = 'HAZ-27';
 
 const NO_MESSAGES = { hazard: '', messages: 0, queues: [], publishers: [] } as const;
 
-function locate({ key, size }: RecordedProblem): Pick<CountedProblem, 'inRun'> {
+function locate({ key, size }: AnalysedProblem): Pick<ProblemIdentity, 'inRun'> {
   return { inRun: { key, size } };
 }
 
 /** The queues for which the messages of a problem were meant: those that its service publishes to, or consumes. */
 function listServiceQueues(
-  { service, is_output: isOutput }: RecordedProblem,
-  { services }: RunResult,
+  { service, is_output: isOutput }: AnalysedProblem,
+  { services }: AnalysedResult,
 ): readonly string[] {
   return (services?.queues ?? [])
     .filter(({ publishers, subscribers }) => (isOutput ? publishers : subscribers).includes(service))
     .map(({ name }) => name);
 }
 
-/** The causes of waits that last to the end of the run, each with the worst problem that it belongs to. */
-function mapEndlessWaits(problems: readonly RecordedProblem[]): ReadonlyMap<WaitCause, RecordedProblem> {
-  const owners = new Map<WaitCause, RecordedProblem>();
-  for (const problem of problems)
-    for (const waitCause of problem.evidence.waitCauses.filter(lastsToEnd))
-      if (!owners.has(waitCause)) owners.set(waitCause, problem);
-  return owners;
-}
-
 /**
  * The longest wait of a publisher and of a subscriber, if it is over the limit. The outage of a run also counts the
  * time before a client's next message was due, so it can be over the limit although no wait is.
  */
-function selectLongWaits({ problems, result }: ScenarioRun, maxOutage: number): readonly CountedProblem[] {
+function selectLongWaits(
+  { problems, result }: FilteredRun,
+  limitSeconds: number,
+): readonly SelectedProblem<never, never>[] {
   const waits = problems.filter(({ kind }) => kind === 'wait').toSorted((a, b) => b.size - a.size);
-  const count = (problem: RecordedProblem | undefined, awaited: string, seconds: number): CountedProblem => ({
+  const count = (
+    problem: AnalysedProblem | undefined,
+    seconds: number,
+    client?: LongWait['client'],
+  ): SelectedProblem<never, never> => ({
     kind: 'wait',
     ...(problem && locate(problem)),
-    subjects: [awaited],
+    subjects: [client?.awaited ?? 'broker'],
     ...NO_MESSAGES,
-    ...describeLongWait(awaited === 'broker' ? undefined : problem, seconds, maxOutage),
+    basis: { longWait: { ...(client && { client }), seconds, limitSeconds } },
   });
-  const findAwaited = ({ service }: RecordedProblem): string => {
+  const findClient = ({ service }: AnalysedProblem): LongWait['client'] => {
     const node = result.services?.nodes.find(({ name }) => name === service);
-    if (node === undefined) return 'broker';
-    return node.kind === 'publisher' ? 'confirm' : 'delivery';
+    return node && { name: service, awaited: node.kind === 'publisher' ? 'confirm' : 'delivery' };
   };
-  const long = waits.filter(({ size }) => size > maxOutage);
+  const long = waits.filter(({ size }) => size > limitSeconds);
   if (long.length > 0)
-    return [...groupBy(long, findAwaited)].map(([awaited, own]) => count(own[0], awaited, own[0]!.size));
+    return [...groupBy(long, (each) => findClient(each)?.awaited).values()].map(([longest]) =>
+      count(longest, longest!.size, findClient(longest!)),
+    );
   const { seconds, end } = result.scorecard.outage;
-  return end !== 'never' && seconds > maxOutage ? [count(waits[0], 'broker', seconds)] : [];
+  return end !== 'never' && seconds > limitSeconds ? [count(waits[0], seconds)] : [];
 }
 
 /** The first of several problems of one finding, with the queues and publishers of all. */
-function joinProblems(alike: readonly CountedProblem[]): CountedProblem {
+function joinProblems<Cause, Wait>(
+  alike: readonly SelectedProblem<Cause, Wait>[],
+): SelectedProblem<Cause, Wait> {
   const collect = (field: 'queues' | 'publishers'): readonly string[] => [
     ...new Set(alike.flatMap((each) => each[field])),
   ];
-  return addQueues({ ...alike[0]!, publishers: collect('publishers') }, collect('queues'), 'other queue');
+  const first = alike[0]!;
+  const queues = collect('queues');
+  return {
+    ...first,
+    publishers: collect('publishers'),
+    queues,
+    otherQueues: queues.length - first.queues.length,
+  };
 }
 
 /**

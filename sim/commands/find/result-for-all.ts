@@ -1,6 +1,6 @@
 /** Turns the result of a search on representatives into the result for the whole cluster. */
 import type { ClusterRemedy } from './cluster-remedies.ts';
-import { addQueues } from './describe-problem.ts';
+import { mentionQueues } from './describe-problem.ts';
 import type { SearchResult } from './search.ts';
 import type { SearchFinding } from './search-findings.ts';
 import { expandChanges, expandQueues, type Representatives } from '../../fixes/edits/representatives.ts';
@@ -27,5 +27,8 @@ export function expandFinding<Found extends SearchFinding>(
 ): Found {
   const { problem } = found;
   const queues = expandQueues(representatives, problem.queues);
-  return { ...found, problem: addQueues(problem, queues, 'identical queue') };
+  const added = queues.length - problem.queues.length;
+  return added > 0
+    ? { ...found, problem: mentionQueues({ ...problem, queues }, added, 'identical queue') }
+    : found;
 }

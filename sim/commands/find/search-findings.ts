@@ -4,6 +4,7 @@ import type { ScenarioRun } from '../../output/scenario-run.ts';
 import type { ProblemFilter } from './problem-filter.ts';
 import type { TimedFault } from './stage.ts';
 import { type CountedProblem, toFindingKey } from './counted-problem.ts';
+import { describeProblem } from './describe-problem.ts';
 import { compareTraits } from '../../analysis/problems/problem-traits.ts';
 
 /** So many of the worst findings get a file and a tested fix. Nobody reads more at once. */
@@ -37,7 +38,7 @@ export class SearchFindings {
   }
 
   see(placed: readonly TimedFault[], run: ScenarioRun): readonly CountedProblem[] {
-    return this.filter.select(run, placed);
+    return this.filter.select(run, placed).map((each) => describeProblem(each, run.result));
   }
 
   add(placed: readonly TimedFault[], problems: readonly CountedProblem[]): void {

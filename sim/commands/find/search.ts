@@ -187,6 +187,7 @@ function prepare(scenario: Scenario, faults: readonly Fault[], options: SearchOp
     stage,
     findings,
     options,
+    recall: (nth) => options.memory?.recall(nth, usual.judgement.checked),
     see: (placed, run) => ({
       problems: findings.see(placed, run),
       reached: listReached(run).filter((each) => !usually.has(each)),

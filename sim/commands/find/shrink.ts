@@ -23,7 +23,8 @@ import { tryIfValid } from '../../fixes/edits/change.ts';
 import type { Rounds } from '../../runner/rounds.ts';
 import type { TimedFault } from './stage.ts';
 import type { SearchFinding } from './search-findings.ts';
-import { type CountedProblem, isContainedIn, toCauseKey } from './counted-problem.ts';
+import { type CountedProblem, isContainedIn, type ProblemIdentity, toCauseKey } from './counted-problem.ts';
+import { describeProblem } from './describe-problem.ts';
 import { losesMessages } from '../../analysis/problems/problem-traits.ts';
 
 /** Lists that may be removed, in the order of the trials. A list comes before the lists to which it refers. */
@@ -130,11 +131,12 @@ class Shrinker {
   private shownBy(scenario: Scenario, run: ScenarioRun): CountedProblem | null {
     const problems = new ProblemFilter(scenario, this.options).select(run, this.placed);
     if (problems.some((each) => this.isNewLoss(each))) return null;
-    return problems.find((each) => isContainedIn(each, this.problem)) ?? null;
+    const shown = problems.find((each) => isContainedIn(each, this.problem));
+    return shown ? describeProblem(shown, run.result) : null;
   }
 
   /** A cut can lose messages itself, as that of a publisher's only queue does. No fix of the finding prevents that. */
-  private isNewLoss(problem: CountedProblem): boolean {
+  private isNewLoss(problem: ProblemIdentity): boolean {
     return losesMessages(problem) && !this.beside.some((each) => toCauseKey(each) === toCauseKey(problem));
   }
 }

@@ -35,7 +35,7 @@ export interface Effort {
   readonly isOver?: () => boolean;
   /** Abandons work in progress. `isOver` must be true from then on. */
   readonly deadline?: Deadline | undefined;
-  /** Called before each round with the planned number of experiments and the findings found so far. */
+  /** Called before each round with the planned number of experiments and the findings so far. */
   readonly onProgress?: (planned: number, found: SearchFindings) => void;
 }
 
@@ -44,6 +44,8 @@ export interface Lab {
   readonly stage: Stage;
   readonly findings: SearchFindings;
   readonly options: Effort;
+  /** The result that the memory has for an experiment. */
+  readonly recall: (nth: number) => ReturnType<Memory['recall']>;
   readonly see: (placed: FaultPlan, run: ScenarioRun) => ExperimentResult;
 }
 
@@ -91,7 +93,7 @@ export function* tryAll(
     const left = experiments
       .map((placed, place) => ({ nth: next + place, placed }))
       .filter(({ nth }) => nth < planned)
-      .filter(({ nth }) => memory?.isMine(nth) !== false || memory.recall(nth) !== undefined);
+      .filter(({ nth }) => memory?.isMine(nth) !== false || lab.recall(nth) !== undefined);
     const hasResults: boolean[] = [];
     yield* tryEach(
       lab,
@@ -128,7 +130,7 @@ export function* tryAll(
       const placed = made.chosen.map(([id, atUs]) => ({ fault: known.get(id), atUs }));
       learnOnce(
         placed.flatMap(({ fault, atUs }) => (fault === undefined ? [] : [{ fault, atUs }])),
-        made.seen,
+        lab.recall(made.nth) ?? null,
       );
     }
   }
@@ -162,7 +164,7 @@ export function toUntried({ what, experiments }: SearchPart): SearchCoverage {
 
 /** Tries experiments in rounds until `next` has none left. `learn` gets their results in the same order. */
 function* tryEach(
-  { stage, findings, options, see }: Lab,
+  { stage, findings, options, recall, see }: Lab,
   planned: number,
   next: () => NumberedPlan | undefined,
   learn: (placed: FaultPlan, seen: ExperimentResult | null) => void,
@@ -177,7 +179,7 @@ function* tryEach(
     });
     if (size === null || size === 0) return;
     options.onProgress?.(Math.max(planned, round.at(-1)!.nth + 1), findings);
-    const results = new Map(round.map((each) => [each, memory?.recall(each.nth)]));
+    const results = new Map(round.map((each) => [each, recall(each.nth)]));
     const unknown = round.filter((each) => results.get(each) === undefined);
     const learnKnown = (): void => {
       for (let [each] = round; each !== undefined; [each] = round) {

@@ -23,7 +23,7 @@ export function formatFinding({ problem, placed }: Pick<SearchFinding, 'problem'
 
 /** One fault can fail several expectations, each of which is a finding. */
 export function nameProblem(problem: CountedProblem): Pick<FindingKind, 'label' | 'clause'> {
-  const [expected] = problem.subjects;
+  const { expected } = problem;
   return problem.kind === 'expectation'
     ? { label: `Expectation "${expected}" failed`, clause: `The expectation "${expected}" fails` }
     : getFindingKind(problem);

@@ -2,6 +2,12 @@
 import { expect, test } from 'vitest';
 import { selectSearchFaults } from '../../../sim/faults/selections/search.ts';
 import { ProblemFilter } from '../../../sim/commands/find/problem-filter.ts';
+import type { RecordedCause } from '../../../sim/analysis/causes/chain/cause-list.ts';
+import type { MeasuredWaitCause } from '../../../sim/analysis/result/wait-cause.ts';
+import { toFindingKey } from '../../../sim/commands/find/counted-problem.ts';
+import { describeProblem } from '../../../sim/commands/find/describe-problem.ts';
+import { readDataOnly } from '../../../sim/engine/run-reader.ts';
+import { runToVerdict } from '../../../sim/engine/run-to-verdict.ts';
 import { Stage } from '../../../sim/commands/find/stage.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { simulate } from '../../simulation.ts';
@@ -42,4 +48,47 @@ chaos: [{ at: 5s, kill: mq1, for: 30s }]`);
       .select(run, [])
       .some(({ kind }) => kind === 'wait');
   expect([20, 60].map(hasOutage)).toEqual([true, false]);
+});
+
+const KIOSK = `name: kiosk
+nodes: [mq1]
+queues: [{ name: tickets }]
+workloads:
+  - { name: kiosk, publish: { routing_key: tickets, rate: 1/s, stop: 30s, confirms: true } }
+  - { name: printer, consume: { queue: tickets } }
+`;
+
+test('a long wait says what the client waited for', () => {
+  const [scenario] = parse(`${KIOSK}chaos: [{ at: 5s, freeze: mq1, for: 10s }]`);
+  const run = simulate(scenario!);
+  const selected = new ProblemFilter(scenario!, { maxOutage: 5, duplicates: false }).select(run, []);
+  expect(selected.map((each) => describeProblem(each, run.result).sentence)).toContainEqual(
+    expect.stringMatching(/^Client "kiosk" waited [\d.]+ s for a confirm\. The limit is 5 s\.$/),
+  );
+});
+
+test('a run without sentences has the same findings', () => {
+  const [scenario] = parse(`${KIOSK}chaos: [{ at: 5s, kill: mq1, for: 10s }]\nexpect: { outage: "< 2s" }`);
+  const plain = runToVerdict(readDataOnly, scenario!, {});
+  for (const maxOutage of [5, null]) {
+    const filter = new ProblemFilter<RecordedCause, MeasuredWaitCause>(scenario!, {
+      maxOutage,
+      duplicates: false,
+    });
+    const selected = filter.select(plain, []);
+    expect(selected.map(({ kind }) => kind)).toContain(maxOutage === null ? 'expectation' : 'wait');
+    expect(selected).toEqual(filter.select(simulate(scenario!), []));
+  }
+});
+
+test('a failed expectation is the same finding on another line', () => {
+  const [before, after] = ['', '\n\n'].map((gap) => {
+    const [scenario] = parse(
+      `${KIOSK}${gap}expect: { at: [{ time: end, queues: { tickets: { state: down } } }] }`,
+    );
+    const filter = new ProblemFilter(scenario!, { maxOutage: null, duplicates: false });
+    return filter.selectFailures(simulate(scenario!)).map(toFindingKey);
+  });
+  expect(before).toHaveLength(1);
+  expect(after).toEqual(before);
 });

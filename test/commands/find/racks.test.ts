@@ -11,7 +11,7 @@ import { clusterWith, quorumQueue } from './find-in.ts';
 const plain = clusterWith({ queues: quorumQueue });
 const placed = plain.replaceAll(/rabbit([12])/g, 'west-$1').replaceAll('rabbit3', 'east-1');
 
-/** The groups of nodes whose joint failure has an problem. */
+/** The groups of nodes whose joint failure has a problem. */
 function findRiskyRacks(text: string, racks: Racks | null): readonly (readonly string[])[] {
   const [scenario] = parse(text);
   const faults = selectSearchFaults(scenario!, racks).filter(({ words }) => words.startsWith('the rack'));

@@ -44,7 +44,7 @@ test.each(['3.10', '4.3'])(
       more: `rabbitmq: "${version}"`,
     }).replace('consume: {', 'consume: { fail: 20%,');
     const [worst] = findIn(text, 12).findings;
-    expect(worst?.problem).toMatchObject({ kind: 'lost', isOfDeadLetters: true });
+    expect(worst?.problem).toMatchObject({ kind: 'lost', isOfDeadLetters: true, queues: ['orders'] });
   },
 );
 

@@ -16,6 +16,7 @@ import { loadText } from '../../../scenario/load.ts';
 import { redactSource } from '../../../scenario/redaction/scenario-text.ts';
 import { maskSetting } from '../../../scenario/redaction/passwords.ts';
 import { readFindingKind } from '../../../output/words/finding-kinds.ts';
+import type { CheckedExpectation } from '../../../analysis/result/checked-expectation.ts';
 import type { CountedProblem } from '../../../commands/find/counted-problem.ts';
 
 /** Largest file that is read, in bytes. A line has some hundred bytes. */
@@ -136,9 +137,30 @@ function migrateExperiment(
   const problems = seen.harms.map(({ kind, isStranded, ...problem }): CountedProblem => {
     const traits = readFindingKind(kind)?.traits;
     if (traits === undefined) throw new UsageError(`${file} is damaged: "${kind}" is not a kind of finding`);
-    return { ...problem, ...traits, ...(isStranded && { kind: 'stuck' }) };
+    return {
+      ...problem,
+      ...traits,
+      ...(isStranded && { kind: 'stuck' }),
+      // These were the targets of the dead letters. A run names the queue in which they were lost.
+      ...(traits.isOfDeadLetters && { subjects: [], queues: [] }),
+    };
   });
   return { ...rest, seen: { problems, reached: seen.reached } };
+}
+
+/** Up to 3.0, the subject of a failed expectation was its text. Only a run of the scenario knows the key for that. */
+function migrateExpectations(
+  kept: KeptExperiment | undefined,
+  checks: readonly CheckedExpectation[],
+): ReturnType<Memory['recall']> {
+  if (!kept?.seen) return kept?.seen;
+  const problems = kept.seen.problems.map((problem) => {
+    if (problem.kind !== 'expectation' || problem.expected !== undefined) return problem;
+    const [expected = '', ...rest] = problem.subjects;
+    const check = checks.find((each) => each.expected === expected);
+    return { ...problem, expected, subjects: check ? [check.key, ...rest] : [] };
+  });
+  return { ...kept.seen, problems };
 }
 
 export function keepsSearch(file: string): boolean {
@@ -181,7 +203,7 @@ export function keepIn(file: string, head: KeptHead, shard: Shard | null): Memor
   } else kept.append(`${JSON.stringify(head)}\n`);
   return {
     isMine: (nth) => shard === null || nth % shard.of === shard.index - 1,
-    recall: (nth) => known.get(nth)?.seen,
+    recall: (nth, checks) => migrateExpectations(known.get(nth), checks),
     keep: (nth, seen, chosen) => kept.append(`${JSON.stringify({ nth, seen, chosen })}\n`),
   };
 }
@@ -209,11 +231,11 @@ export function joinParts(files: readonly string[]): { readonly head: KeptHead; 
     head: first.head,
     memory: {
       isMine: () => false,
-      recall: (nth) => known.get(nth)?.seen,
+      recall: (nth, checks) => migrateExpectations(known.get(nth), checks),
       keep: () => undefined,
       made: [...known.values()]
         .toSorted((a, b) => a.nth - b.nth)
-        .flatMap(({ chosen, seen }) => (chosen === undefined ? [] : [{ chosen, seen }])),
+        .flatMap(({ nth, chosen }) => (chosen === undefined ? [] : [{ nth, chosen }])),
     },
   };
 }
