@@ -1,7 +1,7 @@
 /** What an audit finds. Field names are those of `audit --json`. Types only. */
 import type { Finding, FindingLocation } from '../../analysis/result/finding.ts';
 import type { Scorecard, ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
-import type { Cost, DecidingFacts } from '../rules/index.ts';
+import type { Cost, DecidingFacts, Risk } from '../rules/index.ts';
 import type { FactName } from '../readers/cluster-answers.ts';
 
 /** The runs that prove a risk: the failure has a cost, which the fix reduces. */
@@ -49,6 +49,9 @@ export interface AuditFinding extends Finding {
   readonly clients: readonly string[];
   readonly nodes: readonly string[];
 }
+
+/** A finding until it is ranked. Programs never get `traits`: `kind` is their name. */
+export interface ExaminedFinding extends AuditFinding, Pick<Risk, 'traits'> {}
 
 /** Something that was assumed, or that was not checked. */
 export interface Remark {
@@ -108,7 +111,7 @@ export interface TriedFailure {
 /** Everything that the checks of an audit produce, before accepted risks and the threshold are applied. */
 export interface AuditExamination {
   readonly clusters: readonly AuditedCluster[];
-  readonly findings: readonly AuditFinding[];
+  readonly findings: readonly ExaminedFinding[];
   readonly assumed: readonly Remark[];
   readonly skipped: readonly Remark[];
   readonly runs: number;

@@ -11,7 +11,14 @@ import {
   type Risk,
   type TrialFailure,
 } from '../rules/index.ts';
-import type { AuditedCluster, AuditFinding, Proof, Remark, TriedFailure } from './audit-finding.ts';
+import type {
+  AuditedCluster,
+  AuditFinding,
+  ExaminedFinding,
+  Proof,
+  Remark,
+  TriedFailure,
+} from './audit-finding.ts';
 import { redactScenarioText } from '../../scenario/redaction/scenario-text.ts';
 
 /** What a proof ran: the cut of a rule, or a cell of the general sweep. */
@@ -22,7 +29,7 @@ export type ProofRun =
 type MeasuredCell = Pick<AuditedRun, 'columns' | 'outage'> & { readonly confirmWaitS: number | null };
 
 export class ClusterAudit {
-  readonly findings: AuditFinding[] = [];
+  readonly findings: ExaminedFinding[] = [];
   readonly assumed: Remark[] = [];
   readonly skipped: Remark[] = [];
   /** The run behind each proven finding. */
@@ -69,9 +76,10 @@ export class ClusterAudit {
     if (!harmful && damage.length === 0) this.failures.delete(label);
   }
 
-  add(finding: AuditFinding): void {
+  add(finding: ExaminedFinding): void {
     this.findings.push(finding);
-    this.onFinding(finding);
+    const { traits: _traits, ...published } = finding;
+    this.onFinding(published);
   }
 
   observe(risk: Risk): void {
@@ -87,7 +95,7 @@ export class ClusterAudit {
     this.add(finding);
   }
 
-  replace(finding: AuditFinding, by: AuditFinding): void {
+  replace(finding: AuditFinding, by: ExaminedFinding): void {
     this.findings[this.findings.indexOf(finding)] = by;
   }
 
@@ -105,7 +113,7 @@ export class ClusterAudit {
     });
   }
 
-  private toFinding(whole: Risk, proof: Proof | null): AuditFinding {
+  private toFinding(whole: Risk, proof: Proof | null): ExaminedFinding {
     const {
       trials: _trials,
       explains: _explains,

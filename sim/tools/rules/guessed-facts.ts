@@ -1,12 +1,11 @@
 /** The guessed facts without which a finding may not hold. */
 import type { FactName } from '../readers/cluster-answers.ts';
-import { findRule } from './catalog/index.ts';
+import { findRule, RISK_RULES } from './catalog/index.ts';
 import { type Cluster, isInvented } from './cluster/cluster.ts';
 import { findDecidingFacts, hasGuessedType } from './deciding-facts.ts';
 import type { DetectedRisk } from './rule.ts';
-import { readFindingKind } from '../../output/words/finding-kinds.ts';
 
-type RiskOnFacts = Pick<DetectedRisk, 'kind' | 'feature' | 'assumes' | 'queues'>;
+type RiskOnFacts = Pick<DetectedRisk, 'kind' | 'feature' | 'assumes' | 'queues' | 'traits'>;
 
 export function listGuessedFacts(risk: RiskOnFacts, cluster: Cluster): readonly FactName[] {
   const facts = findDecidingFacts(cluster);
@@ -14,17 +13,18 @@ export function listGuessedFacts(risk: RiskOnFacts, cluster: Cluster): readonly 
 }
 
 function listNeededFacts(
-  { kind, feature, assumes, queues }: RiskOnFacts,
+  { kind, feature, assumes, queues, traits }: RiskOnFacts,
   cluster: Cluster,
 ): readonly FactName[] {
-  const rule = findRule(kind);
+  // An unavailable queue has a rule of its own, also if a simulation has shown it.
+  const ofProblem = traits?.kind === 'queue_down' ? RISK_RULES.queue_down : undefined;
+  const rule = traits === undefined ? findRule(kind) : ofProblem;
   const isSimulated = rule === undefined && feature === 'audit';
   const needs = rule?.detectors.flatMap((detector) => detector.needs) ?? [];
   const hasGuessedQueue = cluster.queues.some(
     (queue) => hasGuessedType(queue) && (isInvented(queue) || queues.includes(queue.name)),
   );
-  const problem = readFindingKind(kind)?.traits.kind;
-  const isWait = problem === 'not_recovered' || problem === 'wait';
+  const isWait = traits?.kind === 'not_recovered' || traits?.kind === 'wait';
   return [
     (isSimulated || needs.includes('nodes') || needs.includes('partitionHandling')) && ('nodes' as const),
     (isSimulated || assumes !== undefined) && hasGuessedQueue && ('queues' as const),

@@ -3,13 +3,14 @@ import { type Finding, SEVERITY_RANK } from '../../analysis/result/finding.ts';
 import { RISK_IMPACTS, type RiskImpact } from './catalog/define.ts';
 import { findRule } from './catalog/index.ts';
 import type { Cost } from './trials/measures.ts';
-import { readFindingKind } from '../../output/words/finding-kinds.ts';
+import { losesMessages, type ProblemTraits } from '../../analysis/problems/problem-traits.ts';
 
 /** What the order reads of a finding or a risk. */
 interface RankedRisk extends Pick<Finding, 'kind' | 'severity'> {
   readonly status?: Finding['status'];
   readonly feature?: Finding['feature'] | undefined;
   readonly depends_on?: readonly string[] | undefined;
+  readonly traits?: ProblemTraits;
   readonly proof?: { readonly cost: Cost } | null;
 }
 
@@ -62,13 +63,10 @@ function rankImpact(finding: RankedRisk): number {
   return isLost ? Math.min(stated, RISK_IMPACTS.indexOf('message_loss')) : stated;
 }
 
-function findImpact({ kind, feature }: RankedRisk): RiskImpact {
-  const stated = findRule(kind)?.impact ?? OTHER_IMPACTS[kind];
-  if (stated !== undefined) return stated;
+function findImpact({ kind, feature, traits }: RankedRisk): RiskImpact {
   // The general failure tests only report losses, and clients or clusters that stop working.
-  const simulated = readFindingKind(kind)?.traits;
-  if (simulated !== undefined) return simulated.kind === 'lost' ? 'message_loss' : 'outage';
-  return feature === 'capacity' ? 'disruption' : 'upkeep';
+  if (traits !== undefined) return losesMessages(traits) ? 'message_loss' : 'outage';
+  return findRule(kind)?.impact ?? OTHER_IMPACTS[kind] ?? (feature === 'capacity' ? 'disruption' : 'upkeep');
 }
 
 function rankCost({ proof }: RankedRisk): number {

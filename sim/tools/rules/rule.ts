@@ -2,6 +2,7 @@
 import type { CellDamage } from '../adapters/audit/cell-damage.ts';
 import type { StoredRisk } from '../../runs/setup-risks.ts';
 import type { Warning } from '../../scenario/problem.ts';
+import type { ProblemTraits } from '../../analysis/problems/problem-traits.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import type { Finding, FindingLocation, Fix } from '../../analysis/result/finding.ts';
 import { getOrInsert, groupBy } from '../../kernel/get-or-insert.ts';
@@ -60,6 +61,8 @@ export interface DetectedRisk extends Omit<Finding, 'feature' | 'status' | 'seve
   readonly since?: number;
   /** The feature that found it, if that is not the audit. Runs may prove such a finding, but never weaken it. */
   readonly feature?: Finding['feature'];
+  /** The problem that the general failure tests have shown. Absent for the risk of a rule. */
+  readonly traits?: ProblemTraits;
   readonly title: string;
   readonly vhost: string | null;
   readonly queues: readonly string[];

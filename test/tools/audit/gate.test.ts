@@ -140,3 +140,11 @@ describe('a baseline', () => {
     expect(readAuditBaseline(fileWith('empty.json', formatAuditBaseline([]))).findings).toEqual([]);
   });
 });
+
+test('a simulated finding is ranked by its problem, which programs do not get', () => {
+  const wait = { ...observed({ kind: 'first' }), traits: { kind: 'wait' } } as const;
+  const stranded = { ...observed({ kind: 'second' }), traits: { kind: 'stuck', confirmed: true } } as const;
+  const ranked = judge([wait, stranded], { failOn: 'warning', accepted: [], baseline: null });
+  expect(ranked.map(({ kind }) => kind)).toEqual(['second', 'first']);
+  expect(ranked[0]).not.toHaveProperty('traits');
+});

@@ -2,14 +2,13 @@
 import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
 import {
   type WaitCause,
-  listWaitCauses,
+  compareWaitCauses,
   listWaitingWorkloads,
-  lastsToEnd,
   isOutlived,
 } from '../../../analysis/result/wait-cause.ts';
 import { listLongestWaits, pickLongest } from '../../../analysis/result/waits.ts';
 import { findEnding, type Scorecard, type ScorecardColumn } from '../../../analysis/scorecard/scorecard.ts';
-import { listCauses, selectColumn } from '../../../analysis/problems/problem.ts';
+import { listCauses, mapEndlessWaits, selectColumn } from '../../../analysis/problems/problem.ts';
 import type { AuditCell } from '../../../faults/selections/audit-cells.ts';
 import type { JudgedCellRun } from '../../../commands/survival/index.ts';
 import type { Scenario } from '../../../scenario/model.ts';
@@ -61,7 +60,9 @@ export function describeCellRun(
   const selected = [
     ...selectLosses(run, 'lost'),
     ...selectLosses(run, 'stuck'),
-    ...listWaitCauses(run.result).flatMap((waitCause) => selectEndlessWait(waitCause, isPublishing)),
+    ...[...mapEndlessWaits(run.problems).keys()]
+      .toSorted(compareWaitCauses)
+      .flatMap((waitCause) => selectEndlessWait(waitCause, isPublishing)),
     ...selectMissingFailover(run, failures.find(({ lacksFailover }) => lacksFailover)?.cause),
   ];
   const damage = selected
@@ -79,13 +80,13 @@ export function describeCellRun(
   return { doubt, columns, outage: scorecard.outage, damage };
 }
 
-/** Messages in a queue that stays unavailable count as lost. */
+/** Of the stuck messages, only confirmed ones in a queue that stays unavailable count here. */
 function selectLosses({ problems }: ScenarioRun, column: 'lost' | 'stuck'): readonly ClientDamage[] {
   return listCauses(selectColumn(problems, column))
     .flatMap((cause) => cause.parts ?? cause)
     .filter(({ outcome, isConfirmed }) => outcome === column && (column === 'lost' || isConfirmed))
     .map(({ isConfirmed, hazard, queues, publishers, text }) => ({
-      kind: 'lost',
+      kind: column,
       confirmed: isConfirmed,
       column,
       hazard,
@@ -99,7 +100,6 @@ function selectEndlessWait(
   waitCause: WaitCause,
   isPublishing: (client: string) => boolean,
 ): readonly ClientDamage[] {
-  if (!lastsToEnd(waitCause)) return [];
   const { hazard, queues, cause } = waitCause;
   const clients = listWaitingWorkloads(waitCause);
   const found = { hazard, queues, clients, cause };
@@ -120,7 +120,10 @@ function selectEndlessWait(
   ];
 }
 
-/** A wait that never ends is reported with its cause. */
+/**
+ * A missing failover is a failed check, and names the single client that waited longest, where a problem names a whole
+ * service. A wait that never ends is reported with its cause.
+ */
 function selectMissingFailover({ result }: ScenarioRun, cause = ''): readonly ClientDamage[] {
   if (result.scorecard.outage.end === 'never') return [];
   const longest = pickLongest(listLongestWaits(result));

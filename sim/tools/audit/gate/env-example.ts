@@ -1,7 +1,7 @@
 /** Finds out what rests on `.env.example`, by examining its deployments without it as well. */
 import { UsageError } from '../../../inputs/usage-error.ts';
 import type { AuditSources } from '../../readers/audit-sources.ts';
-import type { AuditExamination, AuditFinding } from '../audit-finding.ts';
+import type { AuditExamination, AuditFinding, ExaminedFinding } from '../audit-finding.ts';
 
 /** The deployments that took a value from such a file, as `read` finds them. Null if none did. */
 export async function readWithoutExample(
@@ -35,7 +35,7 @@ export function weighExample(whole: AuditExamination, plain: AuditExamination): 
     (!isInCode && whole.assumed.some((each) => each.kind === 'env_example' && each.cluster === cluster));
   const certain = new Map(plain.findings.map((each) => [identify(each), each]));
   const seen = new Set(whole.findings.map(identify));
-  const weigh = (finding: AuditFinding): AuditFinding => {
+  const weigh = (finding: ExaminedFinding): ExaminedFinding => {
     const same = certain.get(identify(finding));
     if (same !== undefined) return same.severity === finding.severity ? finding : same;
     return isGuessed(finding) ? { ...finding, depends_on: ['env_example'] } : finding;

@@ -1,7 +1,7 @@
 /** Ranks the findings of an audit, and decides which of them fail it. */
 import { SEVERITY_RANK } from '../../../analysis/result/finding.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import type { AuditedCluster, AuditFinding } from '../audit-finding.ts';
+import type { AuditedCluster, AuditFinding, ExaminedFinding } from '../audit-finding.ts';
 import { type AcceptedRisk, isCovered, findConcernedRisks } from './accepted-risks.ts';
 import { isKnown, type KnownFinding } from './baseline.ts';
 import {
@@ -48,7 +48,7 @@ export interface JudgedFinding extends AuditFinding {
 
 /** Reports each mistake once. Open findings come first, and those of production before the others. */
 export function judge(
-  findings: readonly AuditFinding[],
+  findings: readonly ExaminedFinding[],
   gate: Gate,
   clusters: readonly AuditedCluster[] = [],
 ): readonly JudgedFinding[] {
@@ -94,9 +94,10 @@ function isCoveredBy(part: JudgedFinding, whole: JudgedFinding): boolean {
   return whole.state === part.state && (whole.fails || !part.fails) && isPartOfMistake(part, whole);
 }
 
-function merge(same: readonly JudgedFinding[]): JudgedFinding {
+function merge(same: readonly (JudgedFinding & ExaminedFinding)[]): JudgedFinding {
+  const { traits: _traits, ...leading } = same.find(({ fails }) => fails) ?? same[0]!;
   return {
-    ...(same.find(({ fails }) => fails) ?? same[0]!),
+    ...leading,
     clusters: [...new Set(same.map(({ cluster }) => cluster))],
     locations: mergeLocations(same),
   };
@@ -111,10 +112,10 @@ function countFailures({ cluster, kind }: AuditFinding, clusters: readonly Audit
 }
 
 function judgeFinding(
-  finding: AuditFinding,
+  finding: ExaminedFinding,
   { failOn, accepted, baseline, ruleSet = RULE_SET, isUpdate = false, exempt, sourceFiles = new Set() }: Gate,
   all: readonly AuditFinding[],
-): JudgedFinding {
+): JudgedFinding & ExaminedFinding {
   const usual = { ...finding, clusters: [finding.cluster], accepted_because: null, fails: false };
   const concerning = findConcernedRisks(finding, accepted);
   if (isCovered(finding, concerning)) {

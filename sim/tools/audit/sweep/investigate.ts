@@ -16,11 +16,11 @@ import type { ClusterAudit } from '../cluster-audit.ts';
 import { isDescribed } from './setup.ts';
 import type { Unforeseen } from './unexplained.ts';
 import type { ScenarioRun } from '../../../output/scenario-run.ts';
-import { toTraitsKey } from '../../../analysis/problems/problem-traits.ts';
+import { losesMessages, toTraitsKey } from '../../../analysis/problems/problem-traits.ts';
 
-function chooseMeasure({ kind, confirmed }: CellDamage): TrialMeasure {
-  if (kind !== 'lost') return 'outage';
-  return confirmed ? 'confirmed_lost' : 'lost';
+function chooseMeasure(damage: CellDamage): TrialMeasure {
+  if (!losesMessages(damage)) return 'outage';
+  return damage.confirmed ? 'confirmed_lost' : 'lost';
 }
 
 interface RepeatedCell {

@@ -19,7 +19,7 @@ import {
 import type { ClusterAudit } from '../cluster-audit.ts';
 import { investigate } from './investigate.ts';
 import { restsOnAssumedClients, type Unforeseen } from './unexplained.ts';
-import { isOfCluster, toTraitsKey } from '../../../analysis/problems/problem-traits.ts';
+import { isOfCluster, losesMessages, toTraitsKey } from '../../../analysis/problems/problem-traits.ts';
 import { getFindingKind } from '../../../output/words/finding-kinds.ts';
 
 /** A search for a fix takes up to twenty runs. */
@@ -31,7 +31,7 @@ const FAULT_FREE_RULE_SET = 3;
 function describeProblem(problem: CellDamage, where: string): string {
   if (isOfCluster(problem)) return 'The cluster stays partitioned or down';
   const { kind, confirmed, waiter } = problem;
-  if (kind === 'lost')
+  if (losesMessages(problem))
     return confirmed
       ? `Confirmed messages are lost in ${where}`
       : `Messages for ${where} are lost without an error`;
@@ -121,6 +121,7 @@ function toRisk(cluster: Cluster, { damage, cell, queues: all }: Unforeseen): Ri
   const where = concerned.queues.length > 0 ? formatNounWithNames('queue', concerned.queues) : 'the cluster';
   const risk: Risk = {
     kind: getFindingKind(damage).name,
+    traits: damage,
     severity: confirmed === false || kind === 'wait' ? 'warning' : 'critical',
     title: `${describeProblem(damage, where)} ${cell.purpose === 'control' ? 'even without' : 'after'} a failure`,
     // Without a proof beside it, the cause in a run would read like a real incident.

@@ -1,4 +1,5 @@
 import { killed, createTarget } from '../trials/failures.ts';
+import { losesMessages } from '../../../analysis/problems/problem-traits.ts';
 import { locate } from '../../readers/value-origin.ts';
 import { createFlow, changeQueue } from '../trials/flow.ts';
 import { type Cluster, type ClusterQueue, knows } from '../cluster/cluster.ts';
@@ -27,7 +28,7 @@ export const checkSingleNode: RuleCheck = (cluster) =>
           exposes: () => true,
           location: locate(cluster.origins.nodes),
           trials: [],
-          explains: ({ kind }) => kind === 'lost',
+          explains: losesMessages,
         },
       ];
 

@@ -1,4 +1,5 @@
 import { formatNounWithNames } from '../../../text/phrases.ts';
+import { losesMessages } from '../../../analysis/problems/problem-traits.ts';
 import { clusterRestart, killed, createTarget } from '../trials/failures.ts';
 import { setClientKeys, changeQueue } from '../trials/flow.ts';
 import { isMirrored } from '../trials/queue-rows.ts';
@@ -57,7 +58,7 @@ const checkKnownQueues: RuleCheck = (cluster) =>
         });
         return createTrial('confirmed_lost', { ...cut, flows: [transient] }, { flows: [fixed] });
       }),
-      explains: ({ kind }) => kind === 'lost',
+      explains: losesMessages,
     };
   });
 
@@ -81,7 +82,7 @@ const toUnknownQueues: RuleCheck = ({ clients, queues }) => {
     ...concernClients(senders, listPublishedQueues, 'persistent'),
     fix: makePersistent(senders),
     trials: [],
-    explains: ({ kind }) => kind === 'lost',
+    explains: losesMessages,
   }));
 };
 
