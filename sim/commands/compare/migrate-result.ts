@@ -1,6 +1,9 @@
-/** Brings a result of format 1, which has no field `format`, into today's shape. Only this file knows that format. */
+/**
+ * Brings a result of an earlier release into today's shape. Only this file knows format 1, which has no field `format`.
+ */
 import { SECOND_US } from '../../time.ts';
 import { scoreCounters, summariseCounts } from '../../analysis/result/counter-scorecard.ts';
+import { renameFormerHeadline } from '../../analysis/result/former-headline.ts';
 import { renameFormerMetrics, renameFormerMetricsOfEach } from '../../analysis/result/former-metrics.ts';
 import { classifyGroup } from '../../analysis/result/job-outcomes.ts';
 import type { JsonScorecard, HeadlineName } from '../../analysis/result/json-result.ts';
@@ -69,14 +72,21 @@ type FormerResult = Pick<RunResult, FirstField> &
     };
   };
 
-/** Returns a result of today's format as it is. */
+/** A result of this release stays as it is. */
 export function migrateResult(stored: object): SavedResult {
-  if ('format' in stored) return stored as SavedResult;
-  const former = stored as FormerResult;
+  if (!('format' in stored)) return migrateFirstFormat(stored as FormerResult);
+  const result = stored as SavedResult;
+  const { headline, scorecard } = result;
+  return { ...result, headline: { ...headline, kind: renameFormerHeadline(headline.kind, scorecard) } };
+}
+
+function migrateFirstFormat(former: FormerResult): SavedResult {
   const { answer, messages, nodes = {}, availability, expectations, notes = [] } = former;
   const scorecard = measureFormerScorecard(former);
   const name = former.headline?.kind ?? former.outcome?.kind;
-  const problem = name ? readHeadlineName(name) : summariseCounts(former, scoreCounters({ messages, nodes }));
+  const problem = name
+    ? readHeadlineName(renameFormerHeadline(name, scorecard))
+    : summariseCounts(former, scoreCounters({ messages, nodes }));
   const words = getHeadlineWords(problem);
   return {
     format: RESULT_FORMAT,

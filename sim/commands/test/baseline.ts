@@ -172,7 +172,7 @@ export class Baseline {
       settings,
       safeguards,
       risks: coverage?.risks?.flatMap(({ subjects = [] }) => subjects),
-      runs: runs.map(({ verdict: _verdict, headline: _headline, ...run }) => ({
+      runs: runs.map(({ verdict: _verdict, problem: _problem, ...run }) => ({
         ...run,
         scorecard: run.scorecard!,
       })),

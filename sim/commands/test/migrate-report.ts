@@ -1,9 +1,10 @@
 /**
- * Brings a test report or shard of format 1 into today's shape. Only this file knows that format. Releases up to 2.2
- * had some values only in their sentences, so it reads them from there, which no other code may do.
+ * Brings a test report or shard of an earlier release into today's shape. Only this file knows format 1. Releases up to
+ * 2.2 had some values only in their sentences, so it reads them from there, which no other code may do.
  */
 import * as z from 'zod';
 import { scoreCounters, summariseCounts } from '../../analysis/result/counter-scorecard.ts';
+import { renameFormerHeadline } from '../../analysis/result/former-headline.ts';
 import { renameFormerMetrics } from '../../analysis/result/former-metrics.ts';
 import type { MessageMetrics } from '../../analysis/result/result.ts';
 import { INCOMPLETE, rateSummary } from '../../analysis/result/problem-summary.ts';
@@ -49,8 +50,29 @@ const formerReport = z.looseObject({
   files: z.array(z.looseObject({ cases: z.array(formerCase) })),
 });
 
+const namedRun = z.looseObject({
+  headline: z.enum(headlineNames),
+  scorecard: z.looseObject({ messages: z.record(z.string(), z.number()) }).optional(),
+});
+
+const namedReport = z.looseObject({
+  files: z.array(z.looseObject({ cases: z.array(z.looseObject({ runs: z.array(namedRun) })) })),
+});
+
 /** Returns anything else as it is, for the caller to validate. */
 export function migrateTestReport(stored: unknown): unknown {
+  return renameHeadlines(migrateFirstFormat(stored));
+}
+
+function renameHeadlines(stored: unknown): unknown {
+  const { data: report } = namedReport.safeParse(stored);
+  if (report === undefined) return stored;
+  for (const { runs } of report.files.flatMap(({ cases }) => cases))
+    for (const run of runs) run.headline = renameFormerHeadline(run.headline, run.scorecard?.messages);
+  return report;
+}
+
+function migrateFirstFormat(stored: unknown): unknown {
   const { data: report } = formerReport.safeParse(stored);
   if (report === undefined) return stored;
   const files = report.files.map((file) => ({ ...file, cases: file.cases.map(migrateCase) }));

@@ -14,7 +14,7 @@ import { maskExcerpt } from '../../scenario/redaction/passwords.ts';
 import { storedProblem, storedService } from './stored-problems.ts';
 import type { JsonProblem } from '../../analysis/result/json-result.ts';
 import { messageStages } from '../../analysis/result/message-stage.ts';
-import { headlineNames } from '../../output/words/headline-kinds.ts';
+import { headlineNames, nameHeadline, readHeadlineName } from '../../output/words/headline-kinds.ts';
 
 export type ReadonlyDeep<T> = { readonly [K in keyof T]: ReadonlyDeep<T[K]> };
 
@@ -36,7 +36,7 @@ export const bursts = z.record(
   z.array(z.strictObject({ at: z.number(), count: z.int().min(0) })),
 );
 
-const run = z.strictObject({
+const storedRun = z.strictObject({
   seed: z.int(),
   verdict: z.enum(['passed', 'failed', 'unknown']),
   headline: z.enum(headlineNames),
@@ -53,6 +53,12 @@ const run = z.strictObject({
   /** Absent if a limit ended the run, and in reports of 2.8.0 and earlier. */
   problems: z.array(storedProblem).optional(),
 });
+
+/** In memory, a run has its worst problem. Only a file has the name of that. */
+const run = storedRun.transform(({ headline: name, ...metrics }) => ({
+  ...metrics,
+  problem: readHeadlineName(name),
+}));
 
 const variedRun = z.strictObject({
   seed: z.int(),
@@ -419,6 +425,21 @@ export type TestReport = ReadonlyDeep<z.infer<typeof testReport>>;
 export type ObsoleteScenario = ReadonlyDeep<z.infer<typeof obsoleteScenario>>;
 export type Shard = ReadonlyDeep<z.infer<typeof shard>>;
 export type FileReport = ReadonlyDeep<z.infer<typeof fileReport>>;
+
+/** The report of a file as programs get it. */
+export function writeFileReport(file: FileReport) {
+  const cases = file.cases.map((each) => ({ ...each, runs: each.runs.map(writeRun) }));
+  return { ...file, cases };
+}
+
+function writeRun({
+  seed,
+  verdict,
+  problem: worst,
+  ...metrics
+}: RunMetrics): ReadonlyDeep<z.infer<typeof storedRun>> {
+  return { seed, verdict, headline: nameHeadline({ problem: worst }), ...metrics };
+}
 
 /** Returns a problem with the fields of the report only. */
 export function toReportedProblem(found: Problem): FileReport['problems'][number] {

@@ -10,14 +10,13 @@ import { storeScorecard } from './stored-scorecard.ts';
 import { trackedWorkMetrics } from './tolerance.ts';
 import { buildProblemsField } from './stored-problems.ts';
 import { getCheckVerdict } from '../../analysis/result/check-verdict.ts';
-import { nameHeadline } from '../../output/words/headline-kinds.ts';
 
 export function toRunMetrics(scenario: Scenario, result: RunResult, scorecard: Scorecard): RunMetrics {
   const { seed, trace_hash } = result;
   return {
     seed,
     verdict: getCheckVerdict(result),
-    headline: nameHeadline(result.headline),
+    problem: result.headline.problem,
     trace_hash,
     figures: pickMetrics(result),
     ...buildBurstsField(result.series),

@@ -8,6 +8,7 @@ import { Baseline, parseFailOn } from './baseline.ts';
 import { parseTolerances } from './tolerance.ts';
 import type { Problem } from '../../scenario/problem.ts';
 import { findFiles } from './find-files.ts';
+import { writeFileReport } from './report.ts';
 import { runTests } from './run-tests.ts';
 import { listSuiteFiles, planTests, SHARDS_MAX } from './test-plan.ts';
 import type { SurvivalScope } from '../../scenario/results.ts';
@@ -183,7 +184,14 @@ export async function test(request: TestRequest = {}, options?: FeatureOptions):
     files.every(
       ({ problems, cases }) => problems.length === 0 && cases.every(({ status }) => status === 'passed'),
     );
-  return { passed, files, notes, ...(obsolete && { obsolete }), baseline: text, brokenRuns };
+  return {
+    passed,
+    files: files.map(writeFileReport),
+    notes,
+    ...(obsolete && { obsolete }),
+    baseline: text,
+    brokenRuns,
+  };
 }
 
 function loadBaseline({ baseline }: TestRequest): Baseline | null {

@@ -14,7 +14,6 @@ import {
   type CaseReport,
   type FileReport,
   type TestFinding,
-  type RunMetrics,
   type CaseStatus,
   type RunSummary,
   type TestReport,
@@ -26,7 +25,6 @@ import {
 import { formatHitNames } from '../../output/words/hit-lines.ts';
 import { isKnownGap } from '../../scenario/results.ts';
 import { isLoss, isStranded, type ProblemSummary } from '../../analysis/result/problem-summary.ts';
-import { readHeadlineName } from '../../output/words/headline-kinds.ts';
 import { isBadEnding } from '../../analysis/result/problems.ts';
 
 export function formatCaseTitle(report: CaseReport): string {
@@ -114,14 +112,8 @@ function countSeedsNotPassed({ runs, seeds, status }: CaseReport): number {
   return status === 'skipped' ? 0 : seeds.count - runs.filter(({ verdict }) => verdict === 'passed').length;
 }
 
-function readProblem({ headline, scorecard }: RunMetrics): ProblemSummary {
-  const problem = readHeadlineName(headline);
-  // Up to 3.0, reports also stored refused and stranded messages as a loss of unconfirmed ones.
-  if (problem.confirmed !== false || scorecard === undefined || scorecard.messages.lost !== undefined)
-    return problem;
-  return scorecard.messages.stuck === undefined
-    ? { kind: 'nacked' }
-    : { kind: 'stuck', reason: 'unreachable' };
+function listWorstProblems({ runs }: CaseReport): readonly ProblemSummary[] {
+  return runs.map(({ problem }) => problem);
 }
 
 /** True for a loss, and for an outage that outlasts the run. Expectations that hold must not hide either. */
@@ -140,10 +132,10 @@ function rateRow(isLossy: boolean, hasHeld: boolean): Rating {
 
 /** Returns the rating of a case, by lasting damage and expectations; null if it was skipped. */
 export function rateCase(report: CaseReport): Rating | null {
-  const { status, runs } = report;
+  const { status } = report;
   if (status === 'skipped') return null;
   if (status === 'refused' || status === 'defect') return 'bad';
-  const problems = runs.map(readProblem);
+  const problems = listWorstProblems(report);
   const hasCellLoss = report.survival?.cells.some(({ scorecard }) => scorecard?.messages.lost !== undefined);
   const isClean = status === 'passed' && !problems.some(isLasting);
   return problems.some(isLoss) || hasCellLoss ? rateRow(true, status === 'passed') : rateRow(false, isClean);
@@ -151,7 +143,7 @@ export function rateCase(report: CaseReport): Rating | null {
 
 /** Returns what follows the name of a case: how many seeds failed, that nothing is expected, and lasting damage. */
 export function formatCaseRemark(report: CaseReport): string {
-  const damage = describeWorst(report.runs.map(readProblem), isLasting);
+  const damage = describeWorst(listWorstProblems(report), isLasting);
   return [remarkOnSeeds(report), damage].filter((part) => part !== '').join(', ');
 }
 
@@ -186,7 +178,7 @@ function listAllowedParts(report: CaseReport): readonly string[] {
 
 /** For formats whose line only names the case: what a pass allowed, or what a failure lost. Empty if nothing. */
 export function formatCaseComment(report: CaseReport): string {
-  return report.status === 'passed' ? summariseCase(report) : describeLoss(report.runs.map(readProblem));
+  return report.status === 'passed' ? summariseCase(report) : describeLoss(listWorstProblems(report));
 }
 
 const BASELINE_REMARKS = {

@@ -46,3 +46,16 @@ test.each([
   const loaded = await load({ story: { seed: 1, answer, sentence: '', causes: [], remarks, lines: [] } });
   expect(listRemarks(loaded.story!)).toEqual(shown);
 });
+
+test.each([
+  [{ refused: 375 }, 'nacked'],
+  [{ stuck: 3 }, 'queue_down'],
+  [{ lost: 3, refused: 375 }, 'lost'],
+])(
+  'a run with %o that was stored as a loss of unconfirmed messages is read as %s',
+  async (messages, kind) => {
+    const scorecard = { messages, outage: { seconds: 0, end: 'recovered' }, ends: [] };
+    const runs = [{ ...file.cases[0]!.runs[0], headline: 'unconfirmed_lost', scorecard }];
+    expect((await load({ runs })).runs[0]!.problem.kind).toBe(kind);
+  },
+);

@@ -7,12 +7,13 @@ import { ExitCode, UsageError, pickWorse } from '../../shared/errors.ts';
 import type { OpenOutput, OutputFile } from '../../shared/output-file.ts';
 import { printOut } from '../print-blocks.ts';
 import { type Terminal, wantsColour } from '../terminal.ts';
-import type {
-  CaseReport,
-  Durations,
-  FileReport,
-  CaseStatus,
-  TestReport,
+import {
+  type CaseReport,
+  type Durations,
+  type FileReport,
+  type CaseStatus,
+  type TestReport,
+  writeFileReport,
 } from '../../../commands/test/report.ts';
 import type { MakeReporter, Reporter } from './reporter.ts';
 import { makeClaims } from './reporters/claims.ts';
@@ -22,11 +23,15 @@ import { makeGithub } from './reporters/github.ts';
 import { makeJunit } from './reporters/junit.ts';
 import { makeTap } from './reporters/tap.ts';
 
+function formatJson(report: TestReport): string {
+  return `${JSON.stringify({ ...report, files: report.files.map(writeFileReport) })}\n`;
+}
+
 const makers: ReadonlyMap<string, MakeReporter> = new Map<string, MakeReporter>([
   ['default', makeDefault],
   ['claims', makeClaims],
   ['dot', makeDot],
-  ['json', ({ write }) => ({ ended: (report) => write(`${JSON.stringify(report)}\n`) })],
+  ['json', ({ write }) => ({ ended: (report) => write(formatJson(report)) })],
   ['junit', makeJunit],
   ['tap', makeTap],
   ['github', makeGithub],
