@@ -21,6 +21,7 @@ const RAISES: Readonly<Record<KnownGap['damage'], (metric: string) => boolean>> 
     countsDamage(metric) ||
     ['lost', 'unconfirmed', 'stuck', 'not_recovered', 'unprocessed', 'gone', 'oom_kills'].includes(metric),
   duplicates: (metric) => ['duplicates', 'duplicated', 'processed_repeatedly'].includes(metric),
+  repeated_deliveries: (metric) => metric === 'duplicated',
   waits: (metric) => /^outage$|^longest_|_latency_/.test(metric),
 };
 

@@ -137,7 +137,11 @@ function findLostAcknowledgements({ scenario, history, metrics: { messages } }: 
   if (messages.acked === 0 || messages.duplicated > 0 || sumPublishingRates(scenario) < BUSY_RATE_PER_SECOND)
     return null;
   if (listCrashes(history).length === 0) return null;
-  return { name: 'extra_duplicates', damage: 'duplicates', statement: state('lostAcknowledgements') };
+  const areRecognised = scenario.workloads
+    .filter(isSubscriber)
+    .every((each) => each.sharesDedupeStore === true);
+  const damage = areRecognised ? 'repeated_deliveries' : 'duplicates';
+  return { name: 'extra_duplicates', damage, statement: state('lostAcknowledgements') };
 }
 
 function findProcessorLoad({ scenario, metrics }: GapFacts): KnownGap | null {

@@ -35,7 +35,10 @@ export const makeKnownGapStatement = defineStatements<KnownGapSubjects>();
 /** A known gap whose condition a run has met. */
 export interface KnownGap {
   readonly name: KnownGapName;
-  /** What a real cluster can add. `lasting`: messages that are lost or stuck, or clients that do not recover. */
-  readonly damage: 'lasting' | 'duplicates' | 'waits';
+  /**
+   * What a real cluster can add. `lasting`: messages that are lost or stuck, or clients that do not recover.
+   * `repeated_deliveries`: duplicates that every consumer recognises, and so does not process.
+   */
+  readonly damage: 'lasting' | 'duplicates' | 'repeated_deliveries' | 'waits';
   readonly statement: Statement<KnownGapSubjects>;
 }

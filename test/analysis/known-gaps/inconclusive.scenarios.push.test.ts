@@ -19,6 +19,10 @@ const LASTING = SHOP.replace(
   '{ kind: StatefulSet, replicas: 1, livenessProbe: { exec: ./alive.sh, timeoutSeconds: 10 } }',
 );
 
+/** A real node that crashes at this rate can lose acknowledgements. */
+const BUSY = `${SHOP.replace('1/s, stop: 5s', '200/s, stop: 3s').replace('jobs }]', 'jobs, type: quorum }]')}chaos: [{ at: 3500ms, kill: a, for: 1s }]\n`;
+const EXACTLY_ONCE = 'guarantee: exactly_once, accept: idle_fault';
+
 async function check(scenario: string, expectation: string) {
   const file = fileWith('shop.yaml', `${scenario}expect: { ${expectation} }`);
   const { code, out } = await perform(['test', file, '--json', '--seeds', '1', '--no-remedies']);
@@ -38,6 +42,8 @@ test.each([
   ['unknown', WAITS, 'availability: { confirm_latency_p99: "< 1" }'],
   ['unknown', WAITS, 'any_of: [{ outage: "< 3s" }, { lost: 1 }]'],
   ['passed', WAITS, 'outage: "< 3s", accept: feature_flag_pause'],
+  ['unknown', BUSY, EXACTLY_ONCE],
+  ['passed', BUSY.replace('queue: jobs', '$&, dedupe: shared'), EXACTLY_ONCE],
 ])('check %# is %s', async (status, scenario, expectation) => {
   const { code, report } = await check(scenario, expectation);
   expect({ status: report.status, code }).toEqual({ status, code: status === 'passed' ? 0 : 1 });
