@@ -494,8 +494,8 @@ const GUARANTEE =
 
 const UNCONFIRMED = '  unconfirmed: any # replace "any" with your limit, such as "< 50"';
 const UNCONFIRMED_ONCE_KNOWN = [
-  '  # Confirms are only assumed, and without them an unconfirmed message is lost. If your publishers use them, give',
-  '  # them "republish_unconfirmed: true" where that is what they do, or else enable this line:',
+  '  # Confirms are only assumed, and without them an unconfirmed message is lost. If your publishers use them, but',
+  '  # do not republish ("republish_unconfirmed"), enable this line:',
   '  # unconfirmed: any',
 ];
 
