@@ -16,10 +16,11 @@ import {
   getPractice,
   isCorrection,
   isOfClients,
+  mayRepeat,
   onlyContains,
   sets,
 } from '../edits/edit.ts';
-import { relabelsLoss } from '../measures/moved-messages.ts';
+import { movesMessages, relabelsLoss } from '../measures/moved-messages.ts';
 import { countEvaded, countJobs, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import { listShortages } from '../trials/affected.ts';
 import type { TriedRun } from '../trials/trials.ts';
@@ -207,11 +208,13 @@ export const vetoes: readonly FixVeto[] = [
       countJobs(after, 'no_consumer', 'unattended') > countJobs(before, 'no_consumer', 'unattended'),
   },
   {
+    // The publisher then gets no further than that message, so its later ones count as unsent instead of unconfirmed.
     name: 'repeats a publish that always closes its channel',
-    ofRuns: ({ before, after, scenario }) =>
+    ofRuns: ({ before, after, scenario, edits }) =>
       scenario.chaos.length === 0 &&
       listLinkKinds(before).includes('found_channel_closed') &&
-      after.scorecard.unconfirmed > before.scorecard.unconfirmed,
+      (after.scorecard.unconfirmed > before.scorecard.unconfirmed ||
+        (mayRepeat(edits) && movesMessages(before, after))),
   },
   {
     name: 'rebuilds a cluster that fails over quickly',

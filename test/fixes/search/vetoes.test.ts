@@ -241,6 +241,14 @@ test.each([
   expect(listVetoes({ edit: runHandlers(key, value), kind: 'late', scenario, asWritten })).toEqual(names);
 });
 
+test('republishing is refused if it only leaves the messages behind an oversized one unsent', () => {
+  const edit = set('republish_unconfirmed', { practice: 'send_again' });
+  const after = { ...oversized, scorecard: { ...oversized.scorecard, unconfirmed: 1, refused: 2 } };
+  const runs = { before: oversized, after, kind: 'unconfirmed' } as const;
+  expect(listVetoes({ ...runs, edit })).toEqual(['repeats a publish that always closes its channel']);
+  expect(listVetoes(runs)).toEqual([]);
+});
+
 test("another service's traffic justifies no handlers", () => {
   const scenario = load(`workloads:
   - { name: desk, publish: { routing_key: q, rate: 1/s, stop: 4s } }
