@@ -10,6 +10,8 @@ export const refusedByQueue = record('refused_by_queue', 'queue');
 export const heldByQueue = record('held_by_queue', 'queue elapsed');
 /** A node has written a delivery to its consumer's connection, and has acknowledged it automatically. */
 export const autoAckedWritten = record('auto_acked_written', 'message queue');
+/** A majority of a stream's members has the message. Its writer has stored it before, whether or not one is there. */
+export const streamCommitted = record('stream_committed', 'message queue');
 /** A publisher has stopped waiting for this number of confirms, because of its `confirm_timeout`. */
 export const publishesTimedOut = record('publishes_timed_out', 'client messages');
 /** The scenario is over after this time. The simulator now closes clients and links, and drains the queues. */

@@ -166,3 +166,16 @@ describe('the trial of routes in a setup with many events', () => {
     });
   });
 });
+
+test.each([
+  ['mq3', []],
+  ['mq2, mq3', ['queue_down']],
+])('a stream only works while a majority stores its messages: after a kill of %s', (nodes, ends) => {
+  const { result } = runText(`name: route
+rabbitmq: "4.2"
+nodes: [mq1, mq2, mq3]
+queues: [{ name: log, type: stream, declare_on: mq1 }]
+workloads: [{ name: shop, publish: { routing_key: log, via: mq1, rate: 1/s, stop: 10s } }]
+chaos: [{ at: 5s, kill: [${nodes}] }]`);
+  expect(result.scorecard.ends).toEqual(ends);
+});

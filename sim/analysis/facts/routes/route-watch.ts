@@ -8,7 +8,7 @@ import type { Journal } from '../../../kernel/journal.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
 import { isForwarder, isOriginator, isPoller } from '../../../scenario/workload-roles.ts';
-import { teardownBegan } from '../../../world/records/announcements.ts';
+import { streamCommitted, teardownBegan } from '../../../world/records/announcements.ts';
 import {
   callAnswered,
   clientStopped,
@@ -25,6 +25,9 @@ import { clusterChanges } from '../../../world/records/cluster-changes.ts';
 
 /** The time of something that has not happened. It is before any other. */
 export const NEVER_US = -1;
+
+/** The stages at which a member of a quorum queue stores a message. A majority has it by then. */
+const AFTER_COMMIT: ReadonlySet<string> = new Set<messages.CopyStage>(['commit', 'apply']);
 
 /** The way from one sender into one queue. */
 export interface RouteLeg {
@@ -114,14 +117,20 @@ export class RouteWatch {
       sender.readUs = timeUs;
       getOrInsert(sender.legs, queue, createLeg).routedUs = timeUs;
     });
+    const noteStored = ({ timeUs, publisher, sequence, queue }: HeardRecord<'message queue'>): void => {
+      const leg = this.findSender(publisher)?.legs.get(queue);
+      if (leg === undefined || sequence < leg.storedSequence) return;
+      leg.storedUs = timeUs;
+      leg.storedSequence = sequence;
+    };
+    // The members of a stream also store messages without a majority, so only a commit shows that it has taken one.
+    journal.on(messages.copyStored, (copy) => {
+      const isOfGroup = journal.text(copy.role) === 'member';
+      if (!isOfGroup || AFTER_COMMIT.has(journal.text(copy.stage))) noteStored(copy);
+    });
     // A queue does not store a message that it hands straight to a consumer with automatic acks.
-    for (const type of [messages.copyStored, messages.delivered, forwarded])
-      journal.on<HeardRecord<'message queue'>>(type, ({ timeUs, publisher, sequence, queue }) => {
-        const leg = this.findSender(publisher)?.legs.get(queue);
-        if (leg === undefined || sequence < leg.storedSequence) return;
-        leg.storedUs = timeUs;
-        leg.storedSequence = sequence;
-      });
+    for (const type of [streamCommitted, messages.delivered, forwarded])
+      journal.on<HeardRecord<'message queue'>>(type, noteStored);
     journal.on(delayBegan, ({ timeUs, publisher }) => {
       const sender = this.findSender(publisher);
       if (sender !== null) sender.readUs = timeUs;

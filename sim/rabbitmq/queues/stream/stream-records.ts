@@ -25,6 +25,7 @@ import {
   memberEnded,
   membersChanged,
   memberStarted,
+  streamCommitted,
 } from '../../../world/records/announcements.ts';
 
 export class StreamRecords {
@@ -85,6 +86,11 @@ export class StreamRecords {
       rule: decidedBy,
       because: NO_RECORD,
     });
+  }
+
+  committed({ entries }: Chunk): void {
+    const { journal, queue } = this;
+    for (const { message } of entries) journal.announce(streamCommitted, { message, queue });
   }
 
   memberStarted(): void {

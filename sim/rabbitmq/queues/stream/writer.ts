@@ -41,6 +41,8 @@ export class Writer extends LogMember<WriterMailbox> {
   /** The last chunk that each replica has acknowledged. */
   private readonly acked: Map<string, number>;
   private readonly stored = new Map<Pid, Stored>();
+  /** The chunks that this writer has written, and that no majority has yet. */
+  private readonly uncommitted = new RingQueue<Chunk>();
   /** Unconfirmed publishes, in the order of their chunks. */
   private readonly unconfirmed = new RingQueue<UnconfirmedChunk>();
   /** Repeated publishes. Most of them are confirmed at once. */
@@ -135,6 +137,7 @@ export class Writer extends LogMember<WriterMailbox> {
     this.count();
     const chunk = new Chunk(log.nextOffset, this.epoch, this.vm.systemTimeUs, batch);
     this.append(chunk);
+    this.uncommitted.push(chunk);
     this.commits.begin();
     const bySender = new Map<ChannelPid, number[]>();
     for (const { sender, sequence } of batch) {
@@ -180,6 +183,8 @@ export class Writer extends LogMember<WriterMailbox> {
       this.commits.end();
       if (agreed < this.log.lastChunk!.id) this.commits.begin();
       this.committed = agreed;
+      while ((this.uncommitted.peek()?.id ?? Infinity) <= agreed)
+        this.records.committed(this.uncommitted.shift()!);
       while ((this.unconfirmed.peek()?.chunk ?? Infinity) <= agreed) this.confirm(this.unconfirmed.shift()!);
       this.notifyListeners();
     }
