@@ -4,6 +4,7 @@
  */
 import { getOrInsert, groupBy } from '../../kernel/get-or-insert.ts';
 import { listHitNodes } from '../../scenario/chaos/hit-nodes.ts';
+import { addsNewNode, hasJoiningCommand, listJoiners } from '../../scenario/chaos/joining.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { ChaosRow, Scenario } from '../../scenario/model.ts';
 import type { PerformedChaos } from '../../scenario/run-ending.ts';
@@ -48,7 +49,9 @@ export function judgeFaults(
   metrics: LedgerMetrics,
   history: History,
 ): readonly JudgedFault[] {
-  const faults = listPerformedFaults(performedChaos, history);
+  const faults = listPerformedFaults(performedChaos, history).filter(
+    (fault) => !preparesJoin(fault, scenario, performedChaos),
+  );
   const traffic = faults.length === 0 || metrics.work.total === 0 ? [] : metrics.listTraffic();
   if (traffic.length === 0) return [];
   const findMiss = createMissFinder(scenario, traffic, history);
@@ -76,6 +79,18 @@ export function judgeFaults(
         effective.some((other) => meet(other.reach, reach)));
     return { step, row, miss: isPartOfMore ? null : miss };
   });
+}
+
+/** A new node is stopped so that it can join, and not to test anything. Once it has joined, a stop is a fault. */
+function preparesJoin(
+  { step, row }: PerformedFault,
+  { nodes }: Scenario,
+  { rowsOfSteps }: PerformedChaos,
+): boolean {
+  const isJoining = (rows: readonly ChaosRow[]): boolean => addsNewNode(row, listJoiners(rows), nodes);
+  const listEarlierRows = (): readonly ChaosRow[] =>
+    [...rowsOfSteps].flatMap(([number, each]) => (number < step.number ? each : []));
+  return hasJoiningCommand(row) && isJoining([...rowsOfSteps.values()]) && !isJoining(listEarlierRows());
 }
 
 /** Steps can share a line, so the time tells them apart. Causes have it to the millisecond. */

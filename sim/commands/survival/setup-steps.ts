@@ -3,6 +3,7 @@ import { SECOND_US } from '../../time.ts';
 import { disturbs } from '../../analysis/setup-notes/of-file.ts';
 import { formatSeconds, isMap, readRows } from '../../fixes/edits/draft.ts';
 import { replaceSteps, toScenarioData } from '../../fixes/edits/reread.ts';
+import { addsNewNode, hasJoiningCommand, listJoiners } from '../../scenario/chaos/joining.ts';
 import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
 import type { CommandLine } from '../../scenario/chaos/target.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
@@ -14,8 +15,6 @@ const CONFIGURING_COMMAND = /^(?:(?:set|clear)_|add_(?:user|vhost)$|import_def|e
 const CONFIGURING_METHOD = /\.(?:declare|bind|unbind)$/;
 /** Commands that disturb messages or clients once, and leave the setup as it is. */
 const PASSING_COMMAND = /^(?:purge_|close_)/;
-/** What a new node goes through in order to join a cluster. */
-const JOINING_COMMANDS: ReadonlySet<string> = new Set(['stop_app', 'reset', 'join_cluster', 'start_app']);
 /** A step that waited for an event runs this long after the one before it. */
 const STEP_GAP_US = 2 * SECOND_US;
 /** Enough for a node to boot, or to join a cluster. */
@@ -50,11 +49,8 @@ export function removeFaults(scenario: Scenario): BareSetup {
 
 function createSetupTest({ chaos, nodes }: Scenario): (row: ChaosRow) => boolean {
   const joiners = listJoiners(chaos);
-  const isNewNode = (name: string): boolean =>
-    joiners.has(name) && nodes.some((node) => node.name === name && !(node.running && node.clustered));
   const buildsCluster = (row: ChaosRow): boolean => {
-    const command = getCommand(row);
-    if (command !== null) return isNewNode(command.on) && JOINING_COMMANDS.has(command.words[0] ?? '');
+    if (addsNewNode(row, joiners, nodes)) return true;
     const started = listStarted(row);
     const isFirstStart = (name: string): boolean =>
       nodes.some((node) => node.name === name && !node.running) &&
@@ -100,8 +96,7 @@ export function listFinalNodes({ nodes, chaos }: Scenario): readonly NodeSpec[] 
 
 /** When the last step of a bare setup has taken effect. */
 export function computeReadyUs({ chaos }: Scenario): number {
-  const takesLong = (row: ChaosRow): boolean =>
-    row.action.verb === 'start' || JOINING_COMMANDS.has(getCommand(row)?.words[0] ?? '');
+  const takesLong = (row: ChaosRow): boolean => row.action.verb === 'start' || hasJoiningCommand(row);
   return Math.max(0, ...chaos.map((row) => getStartUs(row) + (takesLong(row) ? JOIN_US : 0)));
 }
 
@@ -115,9 +110,4 @@ function getCommand({ action }: ChaosRow): CommandLine | null {
 
 function listStarted({ action }: ChaosRow): readonly string[] {
   return action.verb === 'start' ? action.nodes : [];
-}
-
-function listJoiners(chaos: readonly ChaosRow[]): ReadonlySet<string> {
-  const commands = chaos.flatMap((row) => getCommand(row) ?? []);
-  return new Set(commands.filter(({ words }) => words[0] === 'join_cluster').map(({ on }) => on));
 }

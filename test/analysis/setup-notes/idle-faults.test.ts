@@ -124,3 +124,19 @@ test('a matrix is a sweep if it names all nodes', () => {
   expect(sweep('mq1, mq2, mq3')).toEqual([[], [], []]);
   expect(sweep('mq1, mq3')).toEqual([[], [0]]);
 });
+
+test('stopping a new node so that it can join is no fault, but stopping it afterwards is', () => {
+  const [scenario] = parse(`chaos:
+  - { at: 2s, rabbitmqctl: stop_app, on: mq2 }
+  - { at: 5s, rabbitmqctl: join_cluster rabbit@mq1, on: mq2 }
+  - { at: 8s, rabbitmqctl: start_app, on: mq2 }
+  - { at: 20s, rabbitmqctl: stop_app, on: mq2 }
+  - { at: 25s, rabbitmqctl: start_app, on: mq2 }
+name: idle
+rabbitmq: "3.13"
+nodes: { mq1: {}, mq2: { clustered: false } }
+queues: [{ name: jobs, declare_on: mq1 }]
+workloads: [${SHOP}, ${WORKER}]`);
+  const { gaps } = simulate(scenario!).result.proof;
+  expect(gaps.flatMap(({ kind, line }) => (kind === 'idle_fault' ? line! - 2 : []))).toEqual([3]);
+});
