@@ -43,7 +43,6 @@ export function checkRecordedRun(
   const counters = takeFirstRun(recording.figures);
   const events = listEvents(recording);
   const unanswerable = [
-    expect.queues,
     expect.anyOf,
     expect.causes,
     expect.series,
@@ -60,6 +59,9 @@ export function checkRecordedRun(
     ...checkMetrics(expect.availability, recording.runs![0]!),
     ...expect.workloads.flatMap(({ name, figures }) =>
       checkMetrics(figures, takeFirstRun(recording.workload_figures?.[name] ?? {})),
+    ),
+    ...(expect.queues ?? []).flatMap(({ name, figures }) =>
+      checkMetrics(figures, takeFirstRun(recording.queue_figures?.[name] ?? {})),
     ),
     ...expect.at.flatMap((row) => checkEnd(row, recording)),
     ...expect.timeline.map((row) =>

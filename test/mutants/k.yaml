@@ -181,3 +181,10 @@
   original: '{ keepsBuckets: true }'
   replacement: '{ keepsBuckets: false }'
   noticed_by: { file: test/rabbitmq/node/versions/removed-nodes.test.ts, test: 'K-22: a hash ring' }
+
+- rule: K-16
+  breaks: 'waits only ten seconds for a majority when it boots'
+  claim: 9-quorum-and-khepri/khepri-starts-with-any-majority
+  file: sim/rabbitmq/node/khepri/boot.ts
+  original: 'const deadlineUs = vm.simulation.nowUs + LEADER_TIMEOUT_US;'
+  replacement: 'const deadlineUs = vm.simulation.nowUs + SETTLING_US * 2;'

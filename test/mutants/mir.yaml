@@ -510,3 +510,38 @@
   file: sim/rabbitmq/queues/mirrored/copy-matcher.ts
   original: 'return { seen, awaitingConfirm, unmatched };'
   replacement: 'return { seen, awaitingConfirm: [], unmatched };'
+
+- rule: MIR-29
+  breaks: 'answers cancel_sync_queue without ending the synchronisation'
+  claim: 3-synchronisation/cancelling-a-synchronisation-unblocks
+  file: sim/rabbitmq/queues/mirrored/leader-sync.ts
+  original: "if (this.isOver) return process.reply(from, 'not_syncing');"
+  replacement: "if (!this.isOver) return process.reply(from, 'ok');"
+
+- rule: MIR-17
+  breaks: 'lets ha-promote-on-shutdown overrule ha-promote-on-failure'
+  claim: 4-promotion/shutdown-needs-both-keys
+  file: sim/rabbitmq/queues/mirrored/removal.ts
+  original: "promoteOnFailure(record) === 'when-synced' ) {"
+  replacement: "promoteOnFailure(record) === 'when-synced' && readPolicyKey(record, 'ha-promote-on-shutdown') !== 'always') {"
+
+- rule: MIR-10
+  breaks: 'purges the leader, but not its mirrors'
+  claim: 4-promotion/removed-messages-stay-removed
+  file: sim/rabbitmq/queues/mirrored/leader-queue.ts
+  original: "this.broadcast({ type: 'drop', length: 0, count: this.inner.length, ackRequired: false });"
+  replacement: ''
+
+- rule: MIR-37
+  breaks: 'queues a late direct copy a second time after its promotion'
+  claim: 5-clients/late-copy-is-no-duplicate
+  file: sim/rabbitmq/queues/mirrored/copy-matcher.ts
+  original: 'return { seen, awaitingConfirm, unmatched };'
+  replacement: 'return { seen: new Map(), awaitingConfirm, unmatched };'
+
+- rule: MIR-43
+  breaks: 'cancels consumers with automatic acknowledgements in a failover'
+  claim: 5-clients/consumers-follow-the-new-leader
+  file: sim/rabbitmq/broker/channels/consuming.ts
+  original: "if (spec.arguments['x-cancel-on-ha-failover'] === true) give();"
+  replacement: "if (spec.arguments['x-cancel-on-ha-failover'] === true || spec.noAck) give();"

@@ -177,3 +177,10 @@
   original: 'return this.host.powered && !this.isCutOff;'
   replacement: 'return this.host.powered;'
   noticed_by: { file: test/language/half-open.test.ts, test: 'NET-35: via a, the old consumer' }
+
+- rule: NET-3
+  breaks: 'adds up the silences of separate cuts'
+  claim: 6-detection/short-partition-goes-unnoticed
+  file: sim/world/erlang/net-ticktime.ts
+  original: 'peer.lastLookUs) peer.silentLooks = 0; else peer.silentLooks++;'
+  replacement: 'peer.lastLookUs) peer.silentLooks += 0; else peer.silentLooks++;'

@@ -315,3 +315,17 @@
   file: sim/rabbitmq/partitions/strategies.ts
   original: 'actions.pauseUntil(() => hasMajority(port));'
   replacement: 'actions.pauseUntil(() => allMembersAlive(port));'
+
+- rule: PAR-20
+  breaks: 'restarts only one of the losing sides'
+  claim: 7-split-brain/autoheal-needs-every-node
+  file: sim/rabbitmq/partitions/autoheal.ts
+  original: 'valued.slice(1).flatMap('
+  replacement: 'valued.slice(1, 2).flatMap('
+
+- rule: PAR-28
+  breaks: 'never pauses if pause_if_all_down recovers by autoheal'
+  claim: 8-pausing/pause-if-all-down-needs-one-listed-node
+  file: sim/rabbitmq/partitions/strategies.ts
+  original: 'if (!preferred(node)) actions'
+  replacement: "if (!preferred(node) && preference.recover !== 'autoheal') actions"

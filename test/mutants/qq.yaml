@@ -425,3 +425,10 @@
   file: sim/rabbitmq/queues/quorum/commands.ts
   original: 'countReportedDeliveries(queued) > 0'
   replacement: 'countReportedDeliveries(queued) > 1'
+
+- rule: QQ-2
+  breaks: 'ignores x-quorum-initial-group-size'
+  claim: 9-quorum-and-khepri/quorum-counts-members-not-nodes
+  file: sim/rabbitmq/queues/quorum/quorum-queue-type.ts
+  original: "typeof asked === 'number' && asked > 0 ? asked"
+  replacement: "typeof asked === 'number' && asked > 3 ? asked"

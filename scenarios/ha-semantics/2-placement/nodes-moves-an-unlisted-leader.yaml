@@ -5,8 +5,11 @@ description: >-
   synchronised.
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2]
+policies:
+  - { name: listed, pattern: ^invoices$, definition: { ha-mode: nodes, ha-params: [rabbit2] } }
 queues:
   - { name: orders, declare_on: rabbit1 }
+  - { name: invoices, declare_on: rabbit1 }    # empty, so its mirror is synchronised at once
 workloads:
   - { name: shop, publish: { routing_key: orders, via: rabbit1, messages: 10, start: 1s, confirms: true } }
 chaos:
@@ -15,5 +18,6 @@ chaos:
 settle: 10s
 expect:
   lost: 0
-  timeline: [{ event: queue_promoted, node: rabbit2, before: 10s, never: true }]
-  at: [{ time: end, queues: { orders: { leader: rabbit2, mirrors: [] } } }]
+  timeline: [{ event: queue_promoted, queue: orders, before: 10s, never: true }]
+  at:
+    - { time: end, queues: { orders: { leader: rabbit2, mirrors: [] }, invoices: { leader: rabbit2, mirrors: [] } } }

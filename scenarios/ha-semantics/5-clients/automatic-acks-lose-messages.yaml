@@ -22,4 +22,4 @@ expect:
   other_damage: any
   when:
     auto: { lost: ">= 10" }
-    manual: { lost: 0 }
+    manual: { lost: 0, messages: { drained_deliveries: ">= 10" } }

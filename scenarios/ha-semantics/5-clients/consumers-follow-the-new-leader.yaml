@@ -1,18 +1,24 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: consumers-follow-the-new-leader
 description: >-
-  A consumer on a surviving node follows the new leader without notice, unless it asks to be cancelled with
-  `x-cancel-on-ha-failover`.
+  A consumer on a surviving node follows a new leader without notice and keeps its settings, unless it asks to
+  be cancelled with `x-cancel-on-ha-failover`.
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2]
 policies:
-  - { name: ha, pattern: ^orders$, definition: { ha-mode: all } }
+  - { name: ha, pattern: ., definition: { ha-mode: all } }
 queues:
   - { name: orders, declare_on: rabbit1 }
+  - { name: prices, declare_on: rabbit1 }
+  - { name: invoices, declare_on: rabbit2 }    # loses only its mirror
 workloads:
   - name: warehouse
     consume: { queue: orders, via: rabbit2, arguments: { x-cancel-on-ha-failover: false }, resubscribe: false }
-  - { name: shop, publish: { routing_key: orders, via: rabbit2, messages: 10, start: 8s, confirms: true } }
+  - { name: board, consume: { queue: prices, via: rabbit2, ack: auto, resubscribe: false } }
+  - { name: stuck, consume: { queue: prices, via: rabbit2, prefetch: 2, ack: never, resubscribe: false } }
+  - name: billing
+    consume: { queue: invoices, via: rabbit2, arguments: { x-cancel-on-ha-failover: true }, resubscribe: false }
+  - { name: shop, publish: { routing_key: [orders, prices, invoices], via: rabbit2, messages: 30, start: 8s, confirms: true } }
 chaos:
   - { at: 4s, kill: rabbit1 }
 settle: 8s
@@ -20,6 +26,7 @@ matrix:
   workloads.warehouse.consume.arguments.x-cancel-on-ha-failover: [false, true]
 expect:
   other_damage: any
+  workloads: { board: { delivered: 8 }, stuck: { delivered: 2 }, billing: { delivered: 10 } }
   when:
-    false: { processed: 10, timeline: [{ event: consumer_cancelled, workload: warehouse, never: true }] }
-    true: { processed: 0, timeline: [{ event: consumer_cancelled, workload: warehouse }] }
+    false: { queues: { orders: { delivered: 10 } }, timeline: [{ event: consumer_cancelled, never: true }] }
+    true: { messages: { delivered: 20 }, timeline: [{ event: consumer_cancelled, workload: warehouse }] }

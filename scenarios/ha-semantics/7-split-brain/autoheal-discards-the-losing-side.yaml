@@ -22,5 +22,11 @@ matrix:
 expect:
   ends: healthy
   when:
-    2: { lost: 5, timeline: [{ event: autoheal_winner, winner: rabbit1 }] }
-    1: { lost: 10, timeline: [{ event: autoheal_winner, winner: rabbit2 }] }
+    2:
+      lost: 5
+      timeline: [{ event: autoheal_winner, winner: rabbit1 }]
+      at: [{ time: end, queues: { orders: { leader: rabbit1, synchronised_mirrors: [rabbit2] } } }]
+    1:
+      lost: 10
+      timeline: [{ event: autoheal_winner, winner: rabbit2 }]
+      at: [{ time: end, queues: { orders: { leader: rabbit2, synchronised_mirrors: [rabbit1] } } }]

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: ignore-leaves-a-split-brain
 description: >-
-  With `ignore`, both sides lead the queue and deliver the same messages, and the split-brain outlasts the
-  partition.
+  With `ignore`, both sides lead the queue and deliver the same messages, and the split-brain lasts until one
+  side restarts and forgets what it declared.
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2]
 net_ticktime: 8s
@@ -17,7 +17,19 @@ workloads:
   - { name: right, consume: { queue: orders, via: rabbit2, start: 20s } }
 chaos:
   - { at: 4s, partition: [rabbit1], for: 40s }
-settle: 15s
+  - { at: 30s, amqp: { queue.declare: { queue: invoices, durable: true } }, via: rabbit1 }
+  - { at: 58s, rabbitmqctl: stop_app, on: rabbit1 }
+  - { at: 66s, rabbitmqctl: start_app, on: rabbit1 }
+  - { at: 78s, amqp: { queue.bind: { queue: invoices, exchange: amq.fanout } }, via: rabbit1 }
+settle: 4s
+matrix:
+  chaos.2.rabbitmqctl: [list_policies, stop_app]
 expect:
+  other_damage: any
   duplicates: 10
-  ends: partitioned
+  when:
+    list_policies: { ends: partitioned, timeline: [{ event: amqp_reply, method: queue.bind, code: 200 }] }
+    stop_app:
+      ends: healthy
+      timeline: [{ event: amqp_reply, method: queue.bind, code: 404 }]
+      at: [{ time: end, queues: { orders: { leader: rabbit2, mirrors: [rabbit1] } } }]
