@@ -26,8 +26,8 @@ expect:
   other_damage: any
   when:
     cancel_sync_queue orders:
-      availability: { longest_without_delivery: "< 17s" }
+      availability: { longest_without_confirm: "< 34s" }
       at: [{ time: end, queues: { orders: { mirrors: [rabbit2], synchronised_mirrors: [] } } }]
     list_policies:
-      availability: { longest_without_delivery: "> 20s" }
+      availability: { longest_without_confirm: "> 38s" }
       at: [{ time: end, queues: { orders: { synchronised_mirrors: [rabbit2] } } }]
