@@ -316,12 +316,12 @@
   original: 'actions.pauseUntil(() => hasMajority(port));'
   replacement: 'actions.pauseUntil(() => allMembersAlive(port));'
 
-- rule: PAR-20
-  breaks: 'restarts only one of the losing sides'
+- rule: PAR-19
+  breaks: 'heals without asking the members that it is not partitioned from'
   claim: 7-split-brain/autoheal-needs-every-node
   file: sim/rabbitmq/partitions/autoheal.ts
-  original: 'valued.slice(1).flatMap('
-  replacement: 'valued.slice(1, 2).flatMap('
+  original: 'const members = actions.members();'
+  replacement: 'const members = [actions.self, ...actions.partitions()];'
 
 - rule: PAR-28
   breaks: 'never pauses if pause_if_all_down recovers by autoheal'

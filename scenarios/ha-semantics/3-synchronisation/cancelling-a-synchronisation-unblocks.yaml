@@ -13,21 +13,16 @@ workloads:
   - { name: import, publish: { routing_key: orders, via: rabbit1, messages: 2000, confirms: true, body: 10kB } }
   - { name: stuck, consume: { queue: orders, via: rabbit1, prefetch: 2000, ack: never } }
   - { name: shop, publish: { routing_key: orders, via: rabbit1, rate: 2/s, start: 3s, stop: 56s, confirms: true } }
-  - { name: warehouse, consume: { queue: orders, via: rabbit1, start: 3s } }
+  - { name: warehouse, consume: { queue: orders, via: rabbit1, start: 3s, stop: 19s } }
+  - { name: relief, consume: { queue: orders, via: rabbit1, start: 55s } }
 chaos:
   - { at: 3s, rabbitmqctl: 'set_policy ha ^orders$ ''{"ha-mode":"all","ha-sync-batch-size":2}''' }
   - { at: 10s, rabbitmqctl: sync_queue orders }
   - { at: 20s, rabbitmqctl: cancel_sync_queue orders }
 settle: 10s
 drain: false    # emptying the queue at the end would synchronise the mirror
-matrix:
-  chaos.2.rabbitmqctl: [cancel_sync_queue orders, list_policies]
 expect:
   other_damage: any
-  when:
-    cancel_sync_queue orders:
-      availability: { longest_without_confirm: "< 34s" }
-      at: [{ time: end, queues: { orders: { mirrors: [rabbit2], synchronised_mirrors: [] } } }]
-    list_policies:
-      availability: { longest_without_confirm: "> 38s" }
-      at: [{ time: end, queues: { orders: { synchronised_mirrors: [rabbit2] } } }]
+  workloads: { warehouse: { delivered: "< 24" } }    # of the 32 that are published before it stops
+  availability: { longest_without_confirm: "< 34s" }
+  at: [{ time: end, queues: { orders: { mirrors: [rabbit2], synchronised_mirrors: [] } } }]

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: autoheal-counts-connections-then-nodes
 description: >-
-  `autoheal` ends each split-brain and keeps the side with the most client connections, not channels, or the
-  side with the most nodes if they are equal.
+  After each partition, `autoheal` keeps the side with the most client connections, not channels, or the side
+  with the most nodes if they are equal.
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 8s

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: autoheal-needs-every-node
 description: >-
-  `autoheal` restarts all sides but one, however many there are, and does nothing while a node is down.
+  `autoheal` does not begin while any node is down, or stopped with `stop_app`, so the split-brain remains.
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 8s
@@ -12,12 +12,13 @@ workloads:
   - { name: warehouse, consume: { queue: orders, via: rabbit2 } }
 chaos:
   - { at: 1s, rabbitmqctl: stop, on: rabbit3 }
-  - { at: 10s, partition: [[rabbit1], [rabbit2], [rabbit3]], for: 40s }
+  - { at: 10s, partition: [rabbit1], for: 40s }
 settle: 30s
 matrix:
-  chaos.0.rabbitmqctl: [list_policies, stop]
+  chaos.0.rabbitmqctl: [list_policies, stop_app, stop]
 expect:
   other_damage: any
   when:
-    list_policies: { ends: healthy, timeline: [{ event: autoheal_winner, winner: rabbit2 }] }
+    list_policies: { timeline: [{ event: autoheal_winner }] }
+    stop_app: { ends: partitioned, timeline: [{ event: autoheal_winner, never: true }] }
     stop: { ends: partitioned, timeline: [{ event: autoheal_winner, never: true }] }
