@@ -532,12 +532,12 @@
   original: "this.broadcast({ type: 'drop', length: 0, count: this.inner.length, ackRequired: false });"
   replacement: ''
 
-- rule: MIR-37
-  breaks: 'queues a late direct copy a second time after its promotion'
+- rule: MIR-35
+  breaks: 'takes a direct copy that comes after the ring copy for a new message'
   claim: 5-clients/late-copy-is-no-duplicate
   file: sim/rabbitmq/queues/mirrored/copy-matcher.ts
-  original: 'return { seen, awaitingConfirm, unmatched };'
-  replacement: 'return { seen: new Map(), awaitingConfirm, unmatched };'
+  original: "this.bothHere(status.type === 'publish' || status.type === 'publish_delivered', copy);"
+  replacement: 'this.sender(copy.channel).unmatched.push(copy);'
 
 - rule: MIR-43
   breaks: 'cancels consumers with automatic acknowledgements in a failover'

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: late-copy-is-no-duplicate
 description: >-
-  If a publish reaches a mirror only after its promotion, and the old leader had already passed it on, it is
+  If a publish reaches a mirror through the leader first, and directly only after that leader has failed, it is
   confirmed and queued once.
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2, rabbit3]

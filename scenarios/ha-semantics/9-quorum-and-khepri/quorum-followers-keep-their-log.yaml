@@ -6,11 +6,13 @@ description: >-
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2, rabbit3]
 queues:
-  - { name: orders, type: quorum, declare_on: rabbit1 }
+  - { name: orders, type: quorum, declare_on: rabbit1 }    # idle during the restarts
+  - { name: invoices, type: quorum, declare_on: rabbit1 }
 workloads:
-  - { name: shop, publish: { routing_key: orders, via: rabbit1, rate: 2/s, messages: 20, stop: 12s, confirms: true, persistent: false } }
-  - { name: warehouse, consume: { queue: orders, via: rabbit1, stop: 2.2s } }
-  - { name: late, publish: { routing_key: orders, via: rabbit2, messages: 5, start: 36s, confirms: true } }
+  - { name: shop, publish: { routing_key: orders, messages: 10, start: 1s, stop: 3s, confirms: true, persistent: false } }
+  - { name: billing, publish: { routing_key: invoices, rate: 2/s, messages: 20, stop: 12s, confirms: true } }
+  - { name: ledger, consume: { queue: invoices, stop: 2.2s } }
+  - { name: late, publish: { routing_key: [orders, invoices], via: rabbit2, messages: 6, start: 36s, confirms: true } }
 chaos:
   - { at: 4s, kill: rabbit2, for: 3s }
   - { at: 6s, kill: rabbit3, for: 3s }
@@ -20,5 +22,5 @@ expect:
   other_damage: any
   lost: 0
   duplicates: 0
-  messages: { confirmed: 25 }
+  messages: { confirmed: 36 }
   ends: degraded    # only rabbit1 is missing
