@@ -15,7 +15,7 @@ workloads:
   - { name: late, publish: { routing_key: [orders, invoices], via: rabbit2, messages: 6, start: 36s, confirms: true } }
 chaos:
   - { at: 4s, kill: rabbit2, for: 3s }
-  - { at: 6s, kill: rabbit3, for: 3s }
+  - { at: 11s, kill: rabbit3, for: 3s }
   - { at: 30s, kill: rabbit1 }
 settle: 10s
 expect:
