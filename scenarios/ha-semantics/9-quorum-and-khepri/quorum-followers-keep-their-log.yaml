@@ -12,11 +12,11 @@ workloads:
   - { name: shop, publish: { routing_key: orders, messages: 10, start: 1s, stop: 3s, confirms: true, persistent: false } }
   - { name: billing, publish: { routing_key: invoices, rate: 2/s, messages: 20, stop: 12s, confirms: true } }
   - { name: ledger, consume: { queue: invoices, stop: 2.2s } }
-  - { name: late, publish: { routing_key: [orders, invoices], via: rabbit2, messages: 6, start: 36s, confirms: true } }
+  - { name: late, publish: { routing_key: [orders, invoices], via: rabbit2, messages: 6, start: 48s, confirms: true } }
 chaos:
   - { at: 4s, kill: rabbit2, for: 3s }
-  - { at: 11s, kill: rabbit3, for: 3s }
-  - { at: 30s, kill: rabbit1 }
+  - { at: 22s, kill: rabbit3, for: 3s }
+  - { at: 42s, kill: rabbit1 }
 settle: 10s
 expect:
   other_damage: any
