@@ -315,3 +315,17 @@
   file: sim/rabbitmq/partitions/strategies.ts
   original: 'actions.pauseUntil(() => hasMajority(port));'
   replacement: 'actions.pauseUntil(() => allMembersAlive(port));'
+
+- rule: PAR-19
+  breaks: 'heals without asking the members that it is not partitioned from'
+  claim: 7-split-brain/autoheal-needs-every-node
+  file: sim/rabbitmq/partitions/autoheal.ts
+  original: 'const members = actions.members();'
+  replacement: 'const members = [actions.self, ...actions.partitions()];'
+
+- rule: PAR-28
+  breaks: 'never pauses if pause_if_all_down recovers by autoheal'
+  claim: 8-pausing/pause-if-all-down-needs-one-listed-node
+  file: sim/rabbitmq/partitions/strategies.ts
+  original: 'if (!preferred(node)) actions'
+  replacement: "if (!preferred(node) && preference.recover !== 'autoheal') actions"
