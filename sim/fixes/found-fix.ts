@@ -13,7 +13,7 @@ import type { CatalogInstruction } from '../catalog/rules/instructions.ts';
 import type { Edits } from './edits/edit.ts';
 import type { Intent } from '../catalog/rules/setting-purposes.ts';
 import type { OtherRun } from '../analysis/result/other-runs.ts';
-import type { ReductionSavings } from './search/reduction.ts';
+import type { ReductionSavings } from './trials/reduction-savings.ts';
 import type { RefusedFix } from './safety/objections.ts';
 import type { Representatives } from './edits/representatives.ts';
 import type { RunProblem } from '../analysis/result/problems.ts';

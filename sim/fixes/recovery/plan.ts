@@ -2,7 +2,7 @@
 import type { DiscardedDefinition, RecoveryCommand, RecoveryPlan } from '../../analysis/result/recovery.ts';
 import type { DoneWhen } from '../../scenario/rehearsal.ts';
 import type { MoveStatement, TemptingKind } from './move-kinds.ts';
-import type { ReductionSavings } from '../search/reduction.ts';
+import type { ReductionSavings } from '../trials/reduction-savings.ts';
 
 export interface RecoveryOutcome {
   /** Null if none recovers. */

@@ -16,6 +16,7 @@ import { type Change, toRereadOptions, tryIfValid } from '../edits/change.ts';
 import { listNamedQueues } from '../edits/declarations.ts';
 import { isLargeRun } from '../measures/needs-fix.ts';
 import { needsRecovery } from '../recovery/end-state.ts';
+import type { ReductionSavings } from '../trials/reduction-savings.ts';
 import { findWindow, limitToWindow } from '../trials/outage-alone.ts';
 import { type Pausing, performBatch } from '../trials/perform-steps.ts';
 import type { ScenarioRunner, TriedRun } from '../trials/trials.ts';
@@ -29,17 +30,6 @@ export interface ScenarioReduction {
   /** The overrides that lead to it; null if it has fewer queues, which none express. */
   readonly changes: readonly Change[] | null;
   readonly savings: ReductionSavings;
-}
-
-/** The ways in which a scenario was made smaller. */
-export interface ReductionSavings {
-  readonly queues: { readonly kept: number; readonly all: number } | null;
-  /** True if only the time around the faults is run. */
-  readonly isFaultAlone: boolean;
-  /** The total of all publishers; null if the rates are as written. */
-  readonly ratePerSecond: number | null;
-  readonly hasSlowerHandlers: boolean;
-  readonly isFastForwarded: boolean;
 }
 
 export interface ReductionTools {

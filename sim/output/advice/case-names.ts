@@ -1,10 +1,9 @@
-/** Names the other runs of a search, and the smaller scenario that it may have used. */
-import { formatCounted, formatNumber, formatSeconds, quoteFew } from '../../text/phrases.ts';
+/** Names the other runs of a search. */
+import { formatSeconds, quoteFew } from '../../text/phrases.ts';
 import { describeFaultLengths, formatLength } from '../scorecard/scorecard-words.ts';
 import { describeStage } from '../words/fault-aim.ts';
 import type { CaseSubjects } from '../../fixes/trials/case-subject.ts';
 import type { FaultVariation } from '../../runs/fault-lengths.ts';
-import type { ReductionSavings } from '../../fixes/search/reduction.ts';
 import { createDescriber } from '../words/statement-texts.ts';
 import { nameOneFault } from '../words/fault-nouns.ts';
 import type { PlacementTarget } from '../../fixes/trials/placements.ts';
@@ -48,18 +47,4 @@ export function describePlacement({ node, zone, clients }: PlacementTarget): str
   ]
     .filter(Boolean)
     .join(' ');
-}
-
-/** Completes "tested …": `on the fault alone, at 4 messages/s`. */
-export function describeReduction(savings: ReductionSavings): string {
-  const { queues, isFaultAlone, ratePerSecond, hasSlowerHandlers, isFastForwarded } = savings;
-  return [
-    queues && `on ${queues.kept} of ${formatCounted(queues.all, 'queue')}`,
-    isFaultAlone && 'on the fault alone',
-    ratePerSecond !== null && `at ${formatNumber(Math.round(ratePerSecond))} messages/s`,
-    hasSlowerHandlers && 'with slower handlers',
-    isFastForwarded && 'with fast-forward',
-  ]
-    .filter(Boolean)
-    .join(', ');
 }

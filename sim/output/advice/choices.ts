@@ -8,7 +8,8 @@ import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 import { isOnlyAtStake } from '../../fixes/measures/scored-kinds.ts';
 import { contrastScorecards } from '../scorecard/scorecard-words.ts';
 import { describeEffect, instruct } from './step-table.ts';
-import { describeReduction, nameCase } from './case-names.ts';
+import { describeReduction } from '../words/reduction.ts';
+import { nameCase } from './case-names.ts';
 import { findOtherMetric } from './beyond-scorecard.ts';
 import { toLowerStart } from '../fix-text/step-reasons.ts';
 

@@ -20,7 +20,8 @@ import type {
 } from '../../fixes/found-fix.ts';
 import { type ScopedEdits, extendEdits, formatSet } from '../../fixes/edits/scoped-edits.ts';
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
-import { describeReduction, nameCase } from './case-names.ts';
+import { describeReduction } from '../words/reduction.ts';
+import { nameCase } from './case-names.ts';
 import { divideStep, instructPart, omitFrameworkKeys } from '../fix-text/step-parts.ts';
 import { expandInstruction } from '../fix-text/grouped-queues.ts';
 import { findOtherMetric } from './beyond-scorecard.ts';

@@ -5,7 +5,7 @@ import { formatCounted, formatNounWithNames, formatNumber, list } from '../../te
 import { formatDefinitions } from '../words/definitions.ts';
 import { describeRecoveryStep } from './describe-step.ts';
 import { describeTemptation } from './moves.ts';
-import { describeReduction } from '../advice/case-names.ts';
+import { describeReduction } from '../words/reduction.ts';
 
 export function describeRecoveryPlan(plan: PlannedRecovery): RecoveryPlan {
   const { set, command, site, measured, mistake, isAssumed, reduction } = plan;

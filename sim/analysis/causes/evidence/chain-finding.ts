@@ -3,7 +3,7 @@ import type { BufferDropReason } from '../../../world/records/messages.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
 import type { LineageBreak } from '../../facts/jobs/lineage.ts';
 import type { RouteFailure } from './missing-route.ts';
-import type { QueueWithType } from './wait-ending.ts';
+import type { QueueWithType } from './queue-with-type.ts';
 import { type Statement, defineStatements } from '../../result/statement.ts';
 
 type NameList = readonly string[];

@@ -2,7 +2,7 @@
 import { deadLetterHeld } from '../../../world/records/messages.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
-import type { QueueWithType } from './wait-ending.ts';
+import type { QueueWithType } from './queue-with-type.ts';
 
 export interface MissedRoute {
   readonly exchange: string;

@@ -3,16 +3,10 @@ import type { PodPeriod } from '../../facts/cluster/pod-history.ts';
 import type { SettingCitation } from '../../facts/cluster/record-log.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
 import type { SystemGroup } from '../../../world/records/measured-waits.ts';
-import type { QueueTypeName } from '../../../world/records/queue-types.ts';
 import type { Reason } from './explanation.ts';
+import type { QueueWithType } from './queue-with-type.ts';
 
 export type UnreadyPodState = Exclude<PodPeriod['state'], 'ready'>;
-
-export interface QueueWithType {
-  readonly name: string;
-  /** The type of the queue, if known. */
-  readonly type?: QueueTypeName;
-}
 
 /** What each kind of ending is about. */
 export interface EndingSubjects {

@@ -5,7 +5,7 @@
 import { capitalise, formatSubject } from '../../../../text/phrases.ts';
 import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import type { RouteFailure } from '../missing-route.ts';
-import type { QueueWithType } from '../wait-ending.ts';
+import type { QueueWithType } from '../queue-with-type.ts';
 import { defineReason } from './reason-row.ts';
 
 export const reasonsOfConsumers = {

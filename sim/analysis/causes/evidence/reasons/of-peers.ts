@@ -4,7 +4,7 @@
  */
 import { capitalise, listFew } from '../../../../text/phrases.ts';
 import type { QueueTypeName } from '../../../../world/records/queue-types.ts';
-import type { QueueWithType } from '../wait-ending.ts';
+import type { QueueWithType } from '../queue-with-type.ts';
 import { type Citation, defineReason, NO_CITATION, type NodeNames, type ReasonWords } from './reason-row.ts';
 
 /** A queue at the beginning of a wait. */

@@ -24,7 +24,8 @@ import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { explainHeldLetters } from './held-letters.ts';
 import { listLostQuorums, type LostQuorum } from '../../../facts/cluster/lost-quorum.ts';
-import { createEnding, type QueueWithType, type WaitEnding } from '../../evidence/wait-ending.ts';
+import type { QueueWithType } from '../../evidence/queue-with-type.ts';
+import { createEnding, type WaitEnding } from '../../evidence/wait-ending.ts';
 import { listOutagePhases } from './node-obstacles.ts';
 import {
   during,
