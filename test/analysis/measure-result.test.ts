@@ -72,7 +72,10 @@ describe('the result', () => {
   });
 
   test('a run passes without failures, fails with one failure, and is unknown if it reached a limit first', () => {
-    const failure = { kind: 'never_started', row: { line: 7 } as ChaosRow } as const;
+    const failure = {
+      kind: 'never_started',
+      row: { line: 7, action: { verb: 'kill' } } as ChaosRow,
+    } as const;
     expect(measureResult(parts()).verdict).toBe('passed');
     expect(measureResult(parts({ moreFailures: [failure] }))).toMatchObject({
       verdict: 'failed',

@@ -28,7 +28,14 @@ test('a trial up to its causes has the problems and the chain of the whole run, 
 
 test('a trial up to its scorecard has all figures of the whole run, and no answer that could pass for a good one', () => {
   const { result, problems } = simulate({ ...scenario!, stopsAt: 'scorecard' });
-  const { answer: _answer, headline: _headline, notes: _notes, lanes: _lanes, ...measured } = whole.result;
+  const {
+    answer: _answer,
+    diagnosis: _diagnosis,
+    headline: _headline,
+    notes: _notes,
+    lanes: _lanes,
+    ...measured
+  } = whole.result;
   expect(result).toEqual(measured);
   expect(problems).toBeUndefined();
 });

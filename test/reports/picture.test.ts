@@ -67,7 +67,7 @@ test('the picture of a matrix has a row for each drawn configuration, with its s
   const texts = listTexts(
     drawSweepPicture(
       sweep,
-      [0, 1].map((cell) => ({ cell, seed: 40 + cell, sketch })),
+      [0, 1].map((cell) => ({ cell, seed: 40 + cell, sketch: { ...sketch, seed: 40 + cell } })),
     ),
   );
   expect(texts.flatMap((text) => /seed 4\d$/.exec(text) ?? [])).toEqual(['seed 40', 'seed 41']);

@@ -72,10 +72,10 @@ describe('the exit code', () => {
   });
 
   test('the exit code is 3 if drawing the report fails', async () => {
-    const report = () => {
+    const buildReport = () => {
       throw new TypeError('undefined is not a lane');
     };
-    const runner = engine(() => ({ run: { report } }));
+    const runner = engine(() => ({ run: { buildReport } }));
     const { code, err } = await perform(['run', quiet, '--report', inFolder('broken.html')], { runner });
     expect(code).toBe(3);
     expect(err).toContain('undefined is not a lane');

@@ -35,7 +35,7 @@ test('--help and workers start without yargs and the engine', () => {
   ]);
   expect(
     [...files].filter((file) =>
-      /sim\/(?:model|core)\/(engine\/run|analysis(?!\/words\/printable\.ts)|kernel|catalog\/rules(?!\/suggestions)|world\/rabbitmq\/node)\/|reports\//.test(
+      /sim\/(engine\/run|analysis|kernel|catalog\/rules(?!\/suggestions)|rabbitmq\/node)\/|reports\//.test(
         file,
       ),
     ),
@@ -43,14 +43,14 @@ test('--help and workers start without yargs and the engine', () => {
 });
 
 test('a run without a report loads no charts', () => {
-  for (const entry of ['run/run-command.ts', '../../engine/simulate.ts']) {
+  for (const entry of ['run/run-command.ts', '../../runner/simulate.ts']) {
     const { files } = loadedBy(path.join(cli, entry));
     expect([...files].filter((file) => file.includes('reports/views/'))).toEqual([]);
   }
 });
 
 test('a run loads no module that starts programs', () => {
-  for (const entry of ['program.ts', 'run/run-command.ts', '../../engine/simulate.ts'])
+  for (const entry of ['program.ts', 'run/run-command.ts', '../../runner/simulate.ts'])
     expect([...loadedBy(path.join(cli, entry)).packages]).not.toContain('node:child_process');
 });
 

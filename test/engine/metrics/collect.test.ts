@@ -4,7 +4,10 @@ import { collectMetrics, type Scrape } from '../../../sim/engine/metrics/collect
 import { parse } from '../../../sim/inputs/load.ts';
 import { OpenRun } from '../../../sim/engine/run-to-verdict.ts';
 import { simulate } from '../../simulation.ts';
-import { readDataOnly } from '../../../sim/engine/run-reader.ts';
+import { createNarrator } from '../../../sim/output/narrate-run.ts';
+import { readPackageVersion } from '../../../sim/engine/package.ts';
+
+const narrator = createNarrator(readPackageVersion());
 
 const [killed] = parse(`
 name: killed
@@ -19,7 +22,7 @@ settle: 10s
 
 function collected(intervalUs: number, phaseUs?: (node: string) => number) {
   const scrapes: Scrape[] = [];
-  const run = new OpenRun(readDataOnly, killed!, { countsMetrics: true });
+  const run = new OpenRun(narrator, killed!, { countsMetrics: true });
   collectMetrics(run.experiment, {
     requests: [{ endpoint: 'per-object' }],
     intervalUs,
@@ -81,7 +84,7 @@ workloads:
 settle: 10s
 drain: false
 `);
-  const run = new OpenRun(readDataOnly, scenario!, { countsMetrics: true });
+  const run = new OpenRun(narrator, scenario!, { countsMetrics: true });
   const sums = new Map<string, number>();
   collectMetrics(run.experiment, {
     requests: [{ endpoint: 'aggregated' }],
