@@ -1,10 +1,10 @@
 /** The words for the end of each part of a wait. They follow its length: `69 s until rabbit3 declared rabbit1 down`. */
+import type { QueueWithType } from '../../analysis/causes/evidence/queue-with-type.ts';
 import { nameLink, nameQueue } from '../words/names.ts';
 import { formatMoment, formatTimes } from '../../text/phrases.ts';
 import type {
   ClientEndingKind,
   EndingSubjects,
-  QueueWithType,
   UnreadyPodState,
   WaitEnding,
 } from '../../analysis/causes/evidence/wait-ending.ts';
