@@ -4,6 +4,7 @@
  */
 import type { RunFacts } from '../analysis/facts/gather-facts.ts';
 import {
+  areAllRefused,
   type BrokenRoute,
   countRotation,
   hasUsedAllLegs,
@@ -79,6 +80,7 @@ function* continueRun(
   const rotations = new Map(scenario.workloads.map((each) => [each.name, countRotation(each)]));
   let [pauseUs, burst] = [PAUSE_US.first, 1];
   let broken: readonly BrokenRoute[] = [];
+  let lastRoundUs = fromUs;
   for (let round = 0; ; round += 1) {
     const window = { fromUs, unroutableFromUs: experiment.nowUs, anySequelFromUs: fromUs };
     // In the later rounds, publishers whose routes work stay silent, so that they do not use up the events.
@@ -87,22 +89,27 @@ function* continueRun(
       round <= GROWING_ROUNDS || awaited.has(workload) ? rotations.get(workload)! * burst : 0,
     );
     const isComplete = yield* advanceInSlices(experiment, pauseUs);
-    if (!isComplete) {
+    broken = listBrokenRoutes(watch, demands, window);
+    // A publisher that repeats each nacked message uses up the events, but its route is known to be broken.
+    // A full queue first gets the time in which a handler makes room.
+    const isRefused = experiment.nowUs >= fromUs + workUs && areAllRefused(watch, broken, lastRoundUs);
+    if (!isComplete && !isRefused) {
       const value = `${scenario.limits.events}`;
       const brokenOff = { limit: 'events', value, timeUs: experiment.nowUs, longestQueues: [] } as const;
       return { ...NO_ROUTE_FINDINGS, brokenOff };
     }
-    broken = listBrokenRoutes(watch, demands, window);
     const isShown =
       broken.length === 0 && (round >= GROWING_ROUNDS || hasUsedAllLegs(watch, demands, window));
     const awaitsHandlers = broken.every(({ stop }) => stop === 'readers');
-    if (isShown || experiment.nowUs >= fromUs + PATIENCE_US + (awaitsHandlers ? workUs : 0))
+    const isOverdue = experiment.nowUs >= fromUs + PATIENCE_US + (awaitsHandlers ? workUs : 0);
+    if (isShown || isOverdue || !isComplete)
       return {
         broken,
         // A queue that only comes back later was still unavailable at the end.
         workingQueues: watch.changedUs <= durationUs ? listWorkingQueues(watch, fromUs) : new Set(),
         returningClients: listHandlingClients(watch, durationUs),
       };
+    lastRoundUs = window.unroutableFromUs;
     pauseUs = Math.min(PAUSE_US.longest, pauseUs * 2);
     if (round < GROWING_ROUNDS) burst *= 2;
   }

@@ -165,6 +165,19 @@ describe('the trial of routes in a setup with many events', () => {
       unrecovered: [],
     });
   });
+
+  test('finds a route broken if its publisher uses up the events by repeating nacked messages', () => {
+    const { result } = runText(`name: route
+rabbitmq: "3.13"
+nodes: [mq1, mq2]
+queues: [{ name: jobs, declare_on: mq1 }]
+workloads:
+  - { name: shop, publish: { exchange: amq.fanout, via: mq2, rate: 50/s, stop: 8s, confirms: true, republish_unconfirmed: true } }
+bindings: [{ source: amq.fanout, destination: jobs }]
+chaos: [{ at: 5s, kill: mq1 }]
+limits: { events: 300000 }`);
+    expect(result.scorecard).toMatchObject({ isIncomplete: false, ends: ['queue_down'] });
+  });
 });
 
 test.each([

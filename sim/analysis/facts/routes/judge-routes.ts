@@ -91,6 +91,17 @@ export function selectProven(broken: readonly BrokenRoute[], endUs: number): rea
   return broken.filter(({ sender }) => findTrafficEndUs(sender.workload) >= endUs);
 }
 
+/** True if there are broken routes, and each ends at a queue that has taken nothing and still nacks after `sinceUs`. */
+export function areAllRefused(
+  { senders }: RouteWatch,
+  broken: readonly BrokenRoute[],
+  sinceUs: number,
+): boolean {
+  const isRefused = ({ sender, stop }: BrokenRoute): boolean =>
+    stop === 'queue' && senders.get(sender.client)!.refusedUs >= sinceUs;
+  return broken.length > 0 && broken.every(isRefused);
+}
+
 export function listWorkingQueues({ senders, journal }: RouteWatch, fromUs: number): ReadonlySet<string> {
   const legs = [...senders.values()].flatMap((sender) => [...sender.legs]);
   return new Set(legs.flatMap(([queue, { storedUs }]) => (storedUs >= fromUs ? journal.text(queue) : [])));

@@ -47,6 +47,8 @@ export interface RouteSender {
   readUs: number;
   /** When it last got a confirm, or the reply to a call. */
   answeredUs: number;
+  /** When it last got a nack. */
+  refusedUs: number;
   /** When it last lost its connection or channel, or could not send a message that was due. */
   troubledUs: number;
   /** Its latest message that found no queue. `queue` is empty unless it once had one. */
@@ -146,6 +148,10 @@ export class RouteWatch {
         const sender = this.findSender(publisher);
         if (sender !== null) sender.answeredUs = timeUs;
       });
+    journal.on(messages.nacked, ({ timeUs, publisher }) => {
+      const sender = this.findSender(publisher);
+      if (sender !== null) sender.refusedUs = timeUs;
+    });
   }
 
   private watchReaders(workloads: readonly Workload[]): void {
@@ -191,6 +197,7 @@ function createSender(client: string, workload: Workload): RouteSender {
     publishedUs: NEVER_US,
     readUs: NEVER_US,
     answeredUs: NEVER_US,
+    refusedUs: NEVER_US,
     troubledUs: NEVER_US,
     unroutable: null,
   };
