@@ -30,3 +30,8 @@ export function isNode({ nodes }: Scenario, host: string): boolean {
 export function sumPublishingRates({ workloads }: Scenario): number {
   return workloads.filter(isPublisher).reduce((sum, each) => sum + (each.ratePerSecond ?? 0) * each.count, 0);
 }
+
+export function listCrashes({ nodes }: History) {
+  const outages = [...nodes.all].flatMap((node) => node.outages.all);
+  return outages.filter(({ how }) => how === 'killed' || how === 'powered_off');
+}

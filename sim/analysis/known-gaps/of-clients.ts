@@ -87,8 +87,7 @@ function listDepartedWhileBlocked({ scenario, history }: GapFacts): readonly Wor
     .filter((each) => listLossesDuring(history, each, ['blocked']).length > 0);
 }
 
-function listQos0AtCrash({ scenario, history, metrics: { messages } }: GapFacts): readonly Workload[] {
-  if (messages.confirmed_lost + messages.unconfirmed_lost > 0) return [];
+function listQos0AtCrash({ scenario, history }: GapFacts): readonly Workload[] {
   const kills = [...history.nodes.all].flatMap((node) => node.listOutages('killed'));
   return scenario.workloads
     .filter(isSubscriber)

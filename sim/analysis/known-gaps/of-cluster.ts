@@ -1,10 +1,11 @@
 /** Finds the known gaps in nodes, replication, plugins and the network. */
 import { FRAGMENT_BYTES, QUORUM_TICK_US } from '../../catalog/versions/defaults.ts';
 import { listUnsimulatedProbes } from '../../scenario/predictions/probes.ts';
-import { isSubscriber } from '../../scenario/workload-roles.ts';
+import { describeRole, isSubscriber } from '../../scenario/workload-roles.ts';
 import { SECOND_US } from '../../time.ts';
 import { type KnownGap, makeKnownGapStatement as state } from '../notes/known-gap.ts';
-import { type GapFacts, hasShown, isNode, sumPublishingRates } from './gap-facts.ts';
+import { listExposedLetterSources } from './dead-letters-in-flight.ts';
+import { type GapFacts, hasShown, isNode, listCrashes, sumPublishingRates } from './gap-facts.ts';
 
 /** A backlog of this size is about as large as one full write-ahead log (WAL). */
 const LARGE_BACKLOG_BYTES = 500_000_000;
@@ -20,7 +21,7 @@ export function findClusterGaps(facts: GapFacts): readonly KnownGap[] {
     findLateRejoin,
     findLinkLossAtHeal,
     findAutohealDeadLetters,
-    findDeadLettersAtCrash,
+    findDeadLettersInFlight,
     findRecoveryTime,
     findFlagPause,
     findLostAcknowledgements,
@@ -96,25 +97,10 @@ function findAutohealDeadLetters({ history }: GapFacts): KnownGap | null {
   return { name: 'autoheal_dead_letters', damage: 'lasting', statement: state('autohealDeadLetters', names) };
 }
 
-/** Classic queues dead-letter without confirms, and no run aims a fault at a dead letter on its way. */
-function findDeadLettersAtCrash({ history, metrics: { messages } }: GapFacts): KnownGap | null {
-  if (messages.confirmed_lost + messages.unconfirmed_lost > 0) return null;
-  const crashes = listCrashes(history);
-  const hasCrashedLeader = (queue: string): boolean =>
-    crashes.some(({ node }) => history.queue(queue).leaderships.has(node));
-  const names = history.deadLetterRoutes.all
-    .filter(
-      ({ from, to }) => history.queues.find(from)?.type === 'classic' && [from, to].some(hasCrashedLeader),
-    )
-    .map(({ from }) => from);
+function findDeadLettersInFlight({ history }: GapFacts): KnownGap | null {
+  const names = listExposedLetterSources(history);
   if (names.length === 0) return null;
-  const statement = state('deadLettersAtCrash', [...new Set(names)]);
-  return { name: 'messages_in_flight', damage: 'lasting', statement };
-}
-
-function listCrashes({ nodes }: GapFacts['history']) {
-  const outages = [...nodes.all].flatMap((node) => node.outages.all);
-  return outages.filter(({ how }) => how === 'killed' || how === 'powered_off');
+  return { name: 'messages_in_flight', damage: 'lasting', statement: state('deadLettersInFlight', names) };
 }
 
 function findRecoveryTime({ history, resources = {} }: GapFacts): KnownGap | null {
@@ -137,9 +123,10 @@ function findLostAcknowledgements({ scenario, history, metrics: { messages } }: 
   if (messages.acked === 0 || messages.duplicated > 0 || sumPublishingRates(scenario) < BUSY_RATE_PER_SECOND)
     return null;
   if (listCrashes(history).length === 0) return null;
-  const areRecognised = scenario.workloads
-    .filter(isSubscriber)
-    .every((each) => each.sharesDedupeStore === true);
+  const consumers = scenario.workloads.filter((each) => describeRole(each).intake !== null);
+  // Without such a workload, real clients have acknowledged, and nothing is known of them.
+  const areRecognised =
+    consumers.length > 0 && consumers.every((each) => isSubscriber(each) && each.sharesDedupeStore === true);
   const damage = areRecognised ? 'repeated_deliveries' : 'duplicates';
   return { name: 'extra_duplicates', damage, statement: state('lostAcknowledgements') };
 }

@@ -19,7 +19,7 @@ export interface KnownGapSubjects {
   lateRejoin: [node: string];
   linkLossAtHeal: [link: string];
   autohealDeadLetters: [queues: readonly string[]];
-  deadLettersAtCrash: [queues: readonly string[]];
+  deadLettersInFlight: [queues: readonly string[]];
   recoveryTime: [node: string, bytes: number];
   flagPause: [];
   processorLoad: [ratePerSecond: number];

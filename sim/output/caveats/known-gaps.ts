@@ -58,8 +58,8 @@ const describeStatement = createDescriber<KnownGapSubjects>({
     `On a real cluster, ${nameLink(link)} can lose a confirmed message when the partition heals. The model rarely shows that.`,
   autohealDeadLetters: (names) =>
     `While real autoheal restarts nodes, at-most-once dead-lettering can lose messages of ${formatNounWithNames('queue', names)}.`,
-  deadLettersAtCrash: (names) =>
-    `Classic queues dead-letter without confirms, so the same crash at another instant can lose a dead letter from ${formatNounWithNames('queue', names)}.`,
+  deadLettersInFlight: (names) =>
+    `Classic queues dead-letter without confirms, so the same fault at another instant can lose a dead letter from ${formatNounWithNames('queue', names)}.`,
   recoveryTime: (node, bytes) =>
     `Not modelled: the time that ${node} needs to recover up to ${formatBytes(bytes)} when it boots. Set "timings" to that of a real boot.`,
   flagPause: () => 'While feature flags are enabled, real publishers can wait up to 5 s for confirms.',

@@ -210,7 +210,7 @@ workloads: [{ name: shop, publish: { routing_key: jobs, via: a, rate: 5/s, stop:
 chaos: [{ at: 1s, fill_memory: b, for: 10s }]`,
     miss: ['no-ack', 'on-confirm'],
   },
-  deadLettersAtCrash: {
+  deadLettersInFlight: {
     gap: 'messages_in_flight',
     scenario: `
 nodes: [a, b]
