@@ -50,7 +50,22 @@ export function listExperimentShortfalls(
 /** A name that only one side has may have been renamed, so the function replaces all such names by the same sign. */
 export function createRenameMask(before: StoredSettings, after: StoredSettings): (text: string) => string {
   const [was, is] = [collectNames(before), collectNames(after)];
-  return (text) => text.replaceAll(WORD, (word) => (was.has(word) === is.has(word) ? word : '?'));
+  const changed = [...was, ...is].filter((name) => was.has(name) !== is.has(name));
+  if (changed.length === 0) return (text) => text;
+  const pattern = new RegExp(`(?<![\\w.-])${toNamePattern(changed)}(?![\\w.-])`, 'g');
+  return (text) => text.replaceAll(pattern, '?');
+}
+
+/**
+ * A pattern for these names, the longest first. It also matches a name without its virtual host, as a binding or a
+ * routing key has it. Either part can contain a slash, so each slash may be the one between them.
+ */
+export function toNamePattern(names: readonly string[]): string {
+  const spellings = names
+    .flatMap((name) => name.split('/').map((_, nth, parts) => parts.slice(nth).join('/')))
+    .filter((spelling) => spelling !== '')
+    .toSorted((a, b) => b.length - a.length);
+  return `(?:${spellings.map((each) => each.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|')})`;
 }
 
 interface StoredItem {
