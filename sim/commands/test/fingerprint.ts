@@ -41,8 +41,13 @@ const IGNORED: ReadonlySet<string> = new Set<keyof Scenario>([
   'seed',
   'seeds',
   'matrix',
+  'sweepsNodes',
+  'isMajorOnly',
   'expect',
 ]);
+
+/** Fields at any depth that only say where or how something was written, or that hold a secret. */
+const IGNORED_WITHIN: ReadonlySet<string> = new Set(['line', 'writtenFields', 'firstPassword']);
 
 /** Names also occur within roles, commands and URIs, and before the number of a client. */
 const SEPARATORS = /([\s@/:"',]+|\.\d+$)/;
@@ -150,7 +155,7 @@ class TermWriter {
       if (key === 'pattern' && rowKind === 'policy') return this.writeMatches(row[key] as string);
       return this.write(row[key], undefined, key === 'name' && rowKind ? [rowKind] : listKinds(key, row));
     };
-    const keys = Object.keys(row).filter((key) => key !== 'line');
+    const keys = Object.keys(row).filter((key) => !IGNORED_WITHIN.has(key));
     return joinTerms(keys.toSorted().flatMap((key) => [JSON.stringify(key), writeField(key)]));
   }
 

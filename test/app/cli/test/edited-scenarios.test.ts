@@ -1,4 +1,5 @@
 // A baseline tells edits that only change names from those that do less work, or test less.
+import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { computeFingerprint, isOnlyRenamed } from '../../../../sim/commands/test/fingerprint.ts';
 import type { TestReport } from '../../../../sim/commands/test/report.ts';
@@ -46,6 +47,14 @@ describe('a fingerprint', () => {
     ['a rename with another rate', sound.replaceAll('mq1', 'other').replace('5/s', '6/s')],
   ])('does not take %s for a rename', (_, text) => {
     expect(isOnlyRenamed(take(sound), take(text))).toBe(false);
+  });
+
+  test.each([
+    ['config', 'config: { heartbeat: 30, channel_max: 100 }', 'b6971de18fb7d56b'],
+    ['a password', 'users: [{ name: app, password: example }]', '24440a6b684f04af'],
+  ])('of a scenario with %s is the one that 3.0.0 stored', (_, line, structure) => {
+    const orders = readFileSync('test/app/cli/released/3.0.0/orders.yaml', 'utf8');
+    expect(take(`${orders}${line}`).structure).toBe(structure);
   });
 });
 
