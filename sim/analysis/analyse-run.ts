@@ -74,7 +74,7 @@ export function getLastObservation({ atEnd, observations }: RunFacts): Observati
 
 function collectDiagnosedFacts(
   facts: SettledFacts,
-  { judgement, notes }: RunVerdict,
+  { judgement, notes, leadingLimit }: RunVerdict,
   measured: UnexplainedResult,
   isChanged: boolean,
 ): DiagnosedFacts {
@@ -84,7 +84,6 @@ function collectDiagnosedFacts(
     causes,
     explainer,
     resources,
-    brokenOff,
     durationUs,
     lateBacklog,
   } = facts;
@@ -98,7 +97,7 @@ function collectDiagnosedFacts(
     scorecard: measured.scorecard,
     notes,
     faultLinks: explainer.listFaults().map(statements.addLink),
-    brokenOff,
+    brokenOff: leadingLimit,
     durationUs,
     lateBacklog,
     boundExchanges: new Set(

@@ -11,20 +11,14 @@ import { getOrInsert } from '../kernel/get-or-insert.ts';
 import type { LedgerMetrics } from './causes/ledger.ts';
 import { judgeSeeds } from './checks/judge-seeds.ts';
 import { getQueueLeader } from './facts/messages/queue-end.ts';
-import type {
-  FastForwardSummary,
-  QueueView,
-  AnalysedResult,
-  Scalar,
-  Verdict,
-  FailureFacts,
-} from './result/result.ts';
+import type { FastForwardSummary, QueueView, AnalysedResult, Scalar, FailureFacts } from './result/result.ts';
 import type { Timeline } from './checks/timeline.ts';
 import { measureLedger } from './checks/evidence.ts';
 import { maskSetting } from '../scenario/redaction/passwords.ts';
 import { listExercisedRules } from './facts/gather-facts.ts';
 import { weighLateness } from './causes/waits/service-waits.ts';
 import type { BrokenOff } from './result/broken-off.ts';
+import { decideVerdict } from './result/check-verdict.ts';
 import type { WordedResult } from './result/dialects.ts';
 import type { OtherFailure, RunVerdict } from './reach-verdict.ts';
 import { toMeasuredWaitCause } from './causes/waits/wait-causes.ts';
@@ -74,7 +68,7 @@ export function measureResult(parts: ResultParts): UnexplainedResult {
   const keyed = listFailures(parts);
   const failures = keyed.map(({ failure }) => failure);
   const release = findRelease(scenario);
-  const verdict = decideVerdict(parts.brokenOff !== null, failures);
+  const verdict = parts.brokenOff === null ? decideVerdict(failures) : 'unknown';
   const protocols = listPublisherProtocols(parts);
   const hasSurvival = scenario.expect?.survival !== undefined;
   const ofSeeds = judgeSeeds(scenario.expect, [judgement]).length + Number(hasSurvival);
@@ -198,11 +192,6 @@ function identifyStep({ line, action }: JudgedStep): string {
 function omitStatement(found: FoundGap): Omit<FoundGap, 'statement'> {
   const { statement: _statement, ...gap } = found;
   return gap;
-}
-
-function decideVerdict(isBrokenOff: boolean, failures: readonly FailureFacts[]): Verdict {
-  if (isBrokenOff) return 'unknown';
-  return failures.length === 0 ? 'passed' : 'failed';
 }
 
 function keyByName(metrics: ReadonlyMap<string, object>): Record<string, Record<string, number>> {

@@ -2,7 +2,7 @@
  * The third stage of the analysis: checks the expectations of a run, and lists its other failures, such as a fault that
  * never happened. It also reports the gaps, which are the parts of the scenario that the run did not test.
  *
- * `checks/passing-rule.ts` says what fails by default. `decideVerdict` in `measure-result.ts` turns the
+ * `checks/passing-rule.ts` says what fails by default. `decideVerdict` in `result/check-verdict.ts` turns the
  * failures into `passed`, `failed` or `unknown`.
  */
 import type { SettledFacts } from './causes/settle-facts.ts';
@@ -12,6 +12,7 @@ import { isUnusedQueue, measureProof, listGapsOfCheck } from './setup-notes/proo
 import { listGuaranteeGaps } from './setup-notes/guarantee-gaps.ts';
 import { findFaultWithoutTraffic } from './setup-notes/idle-faults.ts';
 import { judge, type JudgedRun } from './checks/expectations.ts';
+import { keepProvenFailures } from './checks/untried-routes.ts';
 import type { NoteMoments } from './setup-notes/moments.ts';
 import { isRepair, listRunNotes, noteWaitingSteps } from './setup-notes/of-run.ts';
 import type { Note } from './notes/note.ts';
@@ -37,6 +38,8 @@ export interface RunVerdict {
   /** Each expectation, and whether it held. */
   readonly judgement: JudgedRun;
   readonly moreFailures: readonly OtherFailure[];
+  /** The limit that the diagnosis leads with: that of the run, or that of the trial of its routes if nothing is proven. */
+  readonly leadingLimit: BrokenOff | null;
   /** How many messages the run processed, and its gaps. A pass means little if nothing was tested. */
   readonly proof: ReturnType<typeof measureProof>;
   /** The limits of the model that the run has met. Those that can decide its check are among the gaps of `proof`. */
@@ -71,15 +74,21 @@ export function reachVerdict(
     durationUs: facts.durationUs,
     exercisedRules: listExercisedRules(facts.model, facts.coverage.exercised(), []),
   });
-  const hasCoverage = scenario.expect !== null && facts.brokenOff === null;
+  const limit = facts.brokenOff ?? facts.routes.brokenOff ?? null;
+  const hasCoverage = scenario.expect !== null && limit === null;
   const { resources, exercisedRules: rules } = evidence;
   const knownGaps = findKnownGaps({ scenario: performedScenario, history, metrics, resources, notes, rules });
   const deciding = hasCoverage ? selectDecidingGaps(scenario.expect, knownGaps) : [];
-  const judgement = withholdPass(judge(scenario.expect, evidence), scenario.expect, deciding);
+  const judged = withholdPass(judge(scenario.expect, evidence), scenario.expect, deciding);
+  const judgement = facts.routes.brokenOff ? keepProvenFailures(judged) : judged;
+  const missedFaults = facts.brokenOff === null ? listMissedFaults(facts) : [];
+  const hasProof =
+    evidence.scorecard.lost + missedFaults.length > 0 || judgement.checked.some(({ held }) => !held);
 
   return {
     judgement,
-    moreFailures: listOtherFailures(facts),
+    moreFailures: limit === null ? missedFaults : [...missedFaults, locateLimit(facts, limit)],
+    leadingLimit: facts.brokenOff ?? (hasProof ? null : limit),
     proof: { ...proof, gaps: [...proof.gaps, ...deciding] },
     knownGaps,
     stepOutcomes: facts.steps.map((step) => judgeStep(step, scenario)),
@@ -93,21 +102,18 @@ export function reachVerdict(
   };
 }
 
-function listOtherFailures({
-  scenario: { source },
-  unmetRows,
-  skippedSteps,
-  brokenOff,
-}: RunFacts): readonly OtherFailure[] {
-  // A missed repair, such as a heal, is not a failure. A missed fault is, because the run has not tested it.
-  if (brokenOff === null)
-    return [
-      ...unmetRows.filter((row) => !isRepair(row)).map((row) => ({ kind: 'never_started', row }) as const),
-      ...skippedSteps.filter(({ row }) => !isRepair(row)).map((step) => ({ kind: 'skipped', step }) as const),
-    ];
-  // The failure points at the line of `limits:`, or at line 1 if the file has none.
+/** A missed repair, such as a heal, is not a failure. A missed fault is, because the run has not tested it. */
+function listMissedFaults({ unmetRows, skippedSteps }: RunFacts): readonly OtherFailure[] {
+  return [
+    ...unmetRows.filter((row) => !isRepair(row)).map((row) => ({ kind: 'never_started', row }) as const),
+    ...skippedSteps.filter(({ row }) => !isRepair(row)).map((step) => ({ kind: 'skipped', step }) as const),
+  ];
+}
+
+/** The failure points at the line of `limits:`, or at line 1 if the file has none. */
+function locateLimit({ scenario: { source } }: RunFacts, brokenOff: BrokenOff): OtherFailure {
   const index = source.text.split('\n').findIndex((text) => text.startsWith('limits:'));
-  return [{ kind: 'limit', brokenOff, line: index === -1 ? 1 : index + 1 }];
+  return { kind: 'limit', brokenOff, line: index === -1 ? 1 : index + 1 };
 }
 
 /** Writes notes on the steps whose triggering event never came, and on the first fault that found no target. */

@@ -21,7 +21,7 @@ import { RouteWatch } from '../analysis/facts/routes/route-watch.ts';
 import { fail } from '../kernel/invariant.ts';
 import { computeLongestWorkUs } from '../scenario/workload-roles.ts';
 import { SECOND_US } from '../time.ts';
-import { advanceInSlices, beginContinuation, sendMore } from './run/continuation.ts';
+import { advanceInSlices, beginContinuation, countAllowedEvents, sendMore } from './run/continuation.ts';
 import { createCluster } from './run/create-cluster.ts';
 import { OpenExperiment } from './run/experiment.ts';
 import type { FastForwardPlan } from './run/fast-forward/fast-forward.ts';
@@ -94,7 +94,7 @@ function* continueRun(
     // A full queue first gets the time in which a handler makes room.
     const isRefused = experiment.nowUs >= fromUs + workUs && areAllRefused(watch, broken, lastRoundUs);
     if (!isComplete && !isRefused) {
-      const value = `${scenario.limits.events}`;
+      const value = `${countAllowedEvents(scenario)}`;
       const brokenOff = { limit: 'events', value, timeUs: experiment.nowUs, longestQueues: [] } as const;
       return { ...NO_ROUTE_FINDINGS, brokenOff };
     }

@@ -1,4 +1,5 @@
 /** Searches for one fix of several failures, and tests which of them it and each of its steps prevent. */
+import { hasReachedLimit } from '../analysis/result/check-verdict.ts';
 import { getOrInsert } from '../kernel/get-or-insert.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { type Change, tryIfValid } from './edits/change.ts';
@@ -90,7 +91,7 @@ function* testAgainstAll<Run extends TriedRun>(
       scenarios: runs.map(({ failure, seed }) => ({ ...judge!.stage(failure), seed })),
       onRun: (place, run) => {
         const { failure, seed } = runs[place]!;
-        const isDecided = run !== null && run.result.verdict !== 'unknown';
+        const isDecided = run !== null && !hasReachedLimit(run.result);
         if (isDecided && seed === scenario.seed) results.push(run.result);
         if (!isDecided || !judge!.isPrevented(failure, run)) prevented.delete(failure);
       },

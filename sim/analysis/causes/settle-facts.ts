@@ -42,7 +42,6 @@ export function settleFacts(
   );
   return {
     ...facts,
-    brokenOff: facts.brokenOff ?? routes.brokenOff ?? null,
     routes,
     metrics: { ...metrics, services: weighLatenessByCause(metrics, explainer) },
     causes: traceCauses(metrics.groups, metrics.waitCauses, metrics.work.groups),

@@ -14,8 +14,8 @@
  * rule off, unless the check would then test nothing.
  *
  * This file only adds checks to the written ones. `../reach-verdict.ts` adds the faults that never happened, and
- * `decideVerdict` in sim/analysis/measure-result.ts makes the final decision: `unknown` if a limit aborted the
- * run, `failed` if anything failed, and otherwise `passed`.
+ * `decideVerdict` in `../result/check-verdict.ts` makes the final decision: `failed` if anything failed, and otherwise
+ * `passed`. A run that a limit aborted is `unknown`, and so is one that would pass but whose routes were not tried.
  */
 import type { ColumnExpectation, ExpectBlock, Expectations } from '../../scenario/expect-model.ts';
 import { isKnownGap, type ProofGapKind, proofGapKinds, scopedOutcomes } from '../../scenario/results.ts';

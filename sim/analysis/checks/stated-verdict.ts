@@ -2,6 +2,7 @@
  * The verdict of a run with the checks behind it. A command may judge a run again: under `accept: mnesia_split_brain`, a
  * run that has failed only on `ends: healthy` passes.
  */
+import { decideVerdict } from '../result/check-verdict.ts';
 import type { Failure, RunResult } from '../result/result.ts';
 import type { Judgement } from './expectations.ts';
 
@@ -37,7 +38,7 @@ export function excuseChecks(stated: StatedVerdict, excused: readonly string[]):
   const broken = judgement.checked.filter(({ held }) => !held);
   return {
     ...stated,
-    verdict: failures.length === 0 ? 'passed' : 'failed',
+    verdict: decideVerdict(failures),
     failures,
     failure_keys: keys.filter(isInForce),
     judgement: {

@@ -10,6 +10,7 @@
  * A problem with several recorded causes counts once for each, because each may need its own fix. No sentence is read or
  * written here: describe-problem.ts words what was selected.
  */
+import { hasReachedLimit } from '../../analysis/result/check-verdict.ts';
 import type { DescribedCause, RecordedCause } from '../../analysis/causes/chain/cause-list.ts';
 import { judgeDamage } from '../../analysis/checks/judge-damage.ts';
 import { identifyCheck, type JudgedCheck } from '../../analysis/checks/judged-check.ts';
@@ -88,13 +89,16 @@ export class ProblemFilter<
     run: FilteredRun<Cause, Wait>,
     placed: readonly TimedFault[],
   ): readonly SelectedProblem<Cause, Wait>[] {
-    if (run.result.verdict === 'unknown') return [];
+    if (run.problems.some(({ kind }) => kind === 'incomplete')) return [];
+    // A limit in the trial of routes leaves open how the run ends, but not what it has lost.
+    const isEndKnown = !hasReachedLimit(run.result);
     const { maxOutage, duplicates } = this.options;
     const columns = judgeDamage(run.result, {
       outage: maxOutage ?? Infinity,
       duplicates: duplicates ? 0 : Infinity,
     });
-    const mustRecover = !overlap(placed) && placed.every(({ fault }) => fault.isPermanent !== true);
+    const mustRecover =
+      isEndKnown && !overlap(placed) && placed.every(({ fault }) => fault.isPermanent !== true);
     const mustFinish = mustRecover && placed.every(({ fault }) => fault.gone.length === 0);
     const select = (column: (typeof columns)[number]): readonly AnalysedProblem<Cause, Wait>[] =>
       columns.includes(column) ? selectColumn(run.problems, column) : [];
@@ -119,7 +123,8 @@ export class ProblemFilter<
     const usual = this.usual?.result.failure_keys ?? [];
     return result.failures.flatMap((failure, failureIndex) => {
       const key = result.failure_keys[failureIndex]!;
-      if (failure.gap !== undefined || failure.by_default || usual.includes(key)) return [];
+      if ((failure.gap ?? failure.limit) !== undefined || failure.by_default || usual.includes(key))
+        return [];
       const check = judgement.checked.find((each) => identifyCheck(each) === key);
       // Without a check, a step has not happened. Its key has its line, which changes when a scenario is minimised.
       const subject = check ? key : 'step';

@@ -208,9 +208,10 @@ function* tryOwnFaults(
     yield {
       scenarios: [stage.with([own])],
       onRun: (_, run) => {
-        if (run === null || run.result.verdict === 'unknown') return;
+        const problems = run === null ? [] : findings.see([own], run);
+        if (run === null || (run.result.verdict === 'unknown' && problems.length === 0)) return;
         tried = 1;
-        findings.add([own], findings.see([own], run));
+        findings.add([own], problems);
       },
       isEnough: () => options.isOver?.() === true,
       getText: () => stage.getText([own]),

@@ -27,6 +27,7 @@ import type { MeasuredService } from '../../analysis/result/checked-expectation.
 import { listPlacedDamage, type PlacedDamage } from '../../output/checks/damage-places.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
+import { decideVerdict } from '../../analysis/result/check-verdict.ts';
 import { listKeyedFailures } from '../../analysis/checks/stated-verdict.ts';
 
 interface CellProblem extends Omit<Failure, 'line'> {
@@ -132,7 +133,7 @@ export function judgeCellRun(
     .filter((column) => !failures.some((each) => each.column === column));
   const withoutFailover = missing?.clients ?? failover?.waiting ?? [];
   const judged = { scorecard, outages, failures, withoutFailover, waived, exempt, acceptedColumns };
-  if (verdict === 'unknown') return { ...judged, state: 'not_applied' };
+  if ([verdict, decideVerdict(failures)].includes('unknown')) return { ...judged, state: 'not_applied' };
   if (failures.length > 0) return { ...judged, state: 'failed' };
   const doubt = findDoubt(
     added,

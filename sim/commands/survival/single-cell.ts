@@ -8,6 +8,7 @@ import { findWorstFailure } from './failure-order.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { describeRun, getStatedVerdict } from '../../output/describe-run.ts';
 import { findCellFocus } from './cell-focus.ts';
+import { decideVerdict } from '../../analysis/result/check-verdict.ts';
 import { excuseChecks, type StatedVerdict } from '../../analysis/checks/stated-verdict.ts';
 
 /** The scenario must expect `survives`. Throws UsageError if it has no such fault. */
@@ -36,7 +37,7 @@ function restateVerdict(run: ScenarioRun, added: AddedFault, cell: JudgedCellRun
     ...further.map((each, nth) => ({ ...each, key: keys[nth]!, path: [], held: false })),
   ];
   const rejudged: StatedVerdict = {
-    verdict: failures.length === 0 ? 'passed' : 'failed',
+    verdict: decideVerdict(failures),
     failures,
     failure_keys: [...own.failure_keys, ...keys],
     expectations: { ...own.expectations, failed: failures.length },

@@ -7,16 +7,15 @@ import { LOOK_INTERVAL_US } from './settling/quiet-watch.ts';
 /** A search limits its runs to little more than they need, which would leave no room to continue a small one. */
 const EVENTS_MIN = 300_000;
 
-/**
- * The continuation may take as many events as the scenario allows a run. If a fixed `settle` has ended the run early,
- * this waits until the cluster is quiet.
- */
-export function* beginContinuation(
-  experiment: OpenExperiment,
-  { limits, settlesUntilQuiet }: Scenario,
-): Generator<void, void> {
-  experiment.prolong(Math.max(EVENTS_MIN, limits.events));
-  if (settlesUntilQuiet === true) return;
+/** The continuation may take as many events as the scenario allows a run. */
+export function countAllowedEvents({ limits }: Scenario): number {
+  return Math.max(EVENTS_MIN, limits.events);
+}
+
+/** If a fixed `settle` has ended the run early, this waits until the cluster is quiet. */
+export function* beginContinuation(experiment: OpenExperiment, scenario: Scenario): Generator<void, void> {
+  experiment.prolong(countAllowedEvents(scenario));
+  if (scenario.settlesUntilQuiet === true) return;
   sendMore(experiment, () => 1);
   const capUs = experiment.nowUs + SETTLE_CAP_US;
   while (experiment.nowUs < capUs && !experiment.isClusterQuiet)

@@ -1,4 +1,5 @@
 /** Reads the state that an operator finds at the end of a run: nodes, partitions, leaders and lasting faults. */
+import { hasReachedLimit } from '../../analysis/result/check-verdict.ts';
 import type { ClusterInventory } from '../../world/records/inventory.ts';
 import { listWaitCauses, lastsToEnd, type MeasuredWaitCause } from '../../analysis/result/wait-cause.ts';
 import type { NodeState, AnalysedResult, WaitCauseKind } from '../../analysis/result/result.ts';
@@ -30,9 +31,9 @@ export interface ReplicaGap {
   readonly nodes: readonly string[];
 }
 
-export function needsRecovery({ verdict, scorecard }: AnalysedResult): boolean {
-  const { ends, not_recovered: unrecovered, outage } = scorecard;
-  return verdict !== 'unknown' && (ends.length > 0 || unrecovered > 0 || outage.end === 'never');
+export function needsRecovery(result: AnalysedResult): boolean {
+  const { ends, not_recovered: unrecovered, outage } = result.scorecard;
+  return !hasReachedLimit(result) && (ends.length > 0 || unrecovered > 0 || outage.end === 'never');
 }
 
 /** True if messages lost their route. That makes no client wait, so only a probe shows whether it is still missing. */

@@ -1,4 +1,5 @@
 /** Runs a recovery plan after the end of the user's run, and measures what it leaves. */
+import { hasReachedLimit } from '../../analysis/result/check-verdict.ts';
 import { SECOND_US } from '../../time.ts';
 import { LONG_WAIT_US } from '../../analysis/facts/messages/accounts.ts';
 import type { AnalysedResult } from '../../analysis/result/result.ts';
@@ -97,7 +98,7 @@ export class Rehearsals {
     if (changed === null) return null;
     const scenario = { ...changed, seed: trials.own.seed, rehearsal };
     const run = yield* runToScorecard(trials, scenario);
-    if (run?.rehearsal === undefined || run.result.verdict === 'unknown') return null;
+    if (run?.rehearsal === undefined || hasReachedLimit(run.result)) return null;
     const { inventory, timesUs } = run.rehearsal;
     const stagesLeft = rehearsal.length - timesUs.length;
     const unfinished = stagesLeft === CLOSING_PAUSES_US.length ? 'typed' : 'abandoned';
@@ -115,7 +116,7 @@ export class Rehearsals {
     const probes = new Map([...clients.probed].filter(([, each]) => hasProbeMessages || !isOriginator(each)));
     const scenario = trials.apply(this.schedule(plan.moves, plan.timesUs, probes));
     const run = scenario && (yield* runToScorecard(trials, { ...scenario, seed: trials.own.seed }));
-    return run === null || run.result.verdict === 'unknown'
+    return run === null || hasReachedLimit(run.result)
       ? null
       : this.measure(plan, scenario!, run.result, probes);
   }

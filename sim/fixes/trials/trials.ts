@@ -3,6 +3,7 @@
  * scenario with a candidate change. The budget counts events of the engine, never time, so every machine makes the same
  * trials.
  */
+import { hasReachedLimit } from '../../analysis/result/check-verdict.ts';
 import { missesFault } from '../../analysis/result/skipped-steps.ts';
 import { LIMIT_SHARE } from '../../engine/run/experiment.ts';
 import { RATE_PER_SECOND_MIN, lowerRates } from '../../runs/lower-rates.ts';
@@ -264,7 +265,7 @@ export class Trials {
         ? yield* this.run({ ...scenario, seed: each.seed }, edits, isCheap(each) ? null : ofOwn)
         : null;
     const isDecided =
-      run && run.result.verdict !== 'unknown' && !missesFault(run.result, this.baseline.run.result);
+      run && !hasReachedLimit(run.result) && !missesFault(run.result, this.baseline.run.result);
     // A run that the search's limit cut short is discarded, because users would get other numbers from its command.
     const isRepeatable = each.stage !== undefined || !this.hurried.has(run);
     trialsOfCase.set(key, isDecided && isRepeatable ? { edits, variation, scenario: scenario!, run } : null);

@@ -1,5 +1,8 @@
 // Promise: a run passes only if a further message would get from each publisher to each of its subscribers.
 import { describe, expect, test } from 'vitest';
+import { excuseChecks } from '../../../sim/analysis/checks/stated-verdict.ts';
+import { ProblemFilter } from '../../../sim/commands/find/problem-filter.ts';
+import { getStatedVerdict } from '../../../sim/output/describe-run.ts';
 import { parseScenario } from '../../../sim/inputs/load.ts';
 import { simulate } from '../../simulation.ts';
 
@@ -177,6 +180,43 @@ bindings: [{ source: amq.fanout, destination: jobs }]
 chaos: [{ at: 5s, kill: mq1 }]
 limits: { events: 300000 }`);
     expect(result.scorecard).toMatchObject({ isIncomplete: false, ends: ['queue_down'] });
+  });
+
+  describe('that reaches the limit after a loss', () => {
+    const runLossy = (expectation: string) => {
+      const scenario = parseScenario(`name: route
+rabbitmq: "4.2"
+nodes: [mq1]
+queues: [{ name: jobs }, { name: notes }]
+workloads:
+  - { name: shop, publish: { routing_key: jobs, rate: 1/s, stop: 3s, reconnect: 30min } }
+  - { name: desk, publish: { routing_key: notes, messages: 2, confirms: true, persistent: false } }
+  - { name: poller, consume: { queue: jobs, poll: 1ms, reconnect: 1s } }
+chaos: [{ at: 4s, kill: mq1, for: 1s }]
+settle: 15s
+limits: { events: 200000 }
+expect: { ${expectation} }`);
+      const ended = simulate(scenario);
+      const filter = new ProblemFilter(scenario, { maxOutage: null, duplicates: false });
+      return { ended, found: filter.select(ended, []).map(({ kind }) => kind) };
+    };
+
+    test('fails on that loss, and does not pass once the loss is excused', () => {
+      const { ended, found } = runLossy('accept: idle_fault');
+      const { verdict, failures } = ended.result;
+      expect({ verdict, found }).toEqual({ verdict: 'failed', found: ['lost'] });
+      expect(failures).toMatchObject([
+        { limit: 'events', expected: expect.stringContaining('300000') },
+        { columns: ['lost'] },
+      ]);
+      const keys = ended.judgement.checked.map(({ key }) => key);
+      expect(excuseChecks(getStatedVerdict(ended), keys).verdict).toBe('unknown');
+    });
+
+    test('is inconclusive if the loss is allowed, and a search still finds the loss', () => {
+      const { ended, found } = runLossy('lost: any, not_recovered: 1, accept: idle_fault');
+      expect({ verdict: ended.result.verdict, found }).toEqual({ verdict: 'unknown', found: ['lost'] });
+    });
   });
 });
 

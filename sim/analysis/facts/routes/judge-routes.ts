@@ -38,7 +38,7 @@ export interface RouteFindings {
   readonly workingQueues: ReadonlySet<string>;
   /** The consuming clients that went on to process a message when the run was continued. */
   readonly returningClients: ReadonlySet<string>;
-  /** Present if the continuation reached a limit before it had shown the routes, which leaves the run undecided. */
+  /** Present if the continuation reached a limit before it had shown the routes. The run then cannot pass. */
   readonly brokenOff?: BrokenOff;
 }
 
