@@ -78,7 +78,7 @@ export function reachVerdict(
   const hasCoverage = scenario.expect !== null && limit === null;
   const { resources, exercisedRules: rules } = evidence;
   const knownGaps = findKnownGaps({ scenario: performedScenario, history, metrics, resources, notes, rules });
-  const deciding = hasCoverage ? selectDecidingGaps(scenario.expect, knownGaps) : [];
+  const deciding = hasCoverage ? selectDecidingGaps(scenario, knownGaps) : [];
   const judged = withholdPass(judge(scenario.expect, evidence), scenario.expect, deciding);
   const judgement = facts.routes.brokenOff ? keepProvenFailures(judged) : judged;
   const missedFaults = facts.brokenOff === null ? listMissedFaults(facts) : [];

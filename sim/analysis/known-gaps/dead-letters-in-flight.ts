@@ -12,10 +12,10 @@ import { listCrashes } from './gap-facts.ts';
 type LetterRoute = History['deadLetterRoutes']['all'][number];
 type LeaderFinder = (queue: string, timeUs: number) => readonly string[];
 
-/** The classic queues whose dead letters a fault of this run could have lost. */
-export function listExposedLetterSources(history: History): readonly string[] {
+/** The routes from classic queues on which a fault of this run could have lost a dead letter. */
+export function listExposedLetterRoutes(history: History): readonly LetterRoute[] {
   const listLeaders = createLeaderFinder(history);
-  const exposed = history.deadLetterRoutes.all
+  return history.deadLetterRoutes.all
     .filter(({ from }) => history.queues.find(from)?.type === 'classic')
     .filter(
       (route) =>
@@ -23,7 +23,6 @@ export function listExposedLetterSources(history: History): readonly string[] {
         hasStoppedTarget(history, route, listLeaders) ||
         wasSeparated(history, route, listLeaders),
     );
-  return [...new Set(exposed.map(({ from }) => from))];
 }
 
 function hasCrashedEnd(history: History, { from, to }: LetterRoute): boolean {

@@ -3,6 +3,8 @@
  * meets a gap whose damage the check forbids, until the scenario lists the gap under `accept`.
  */
 import type { ExpectBlock, Expectations } from '../../scenario/expect-model.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { isFireAndForget } from '../../scenario/workload-roles.ts';
 import type { JudgedRun } from '../checks/expectations.ts';
 import { type JudgedCheck, makeCheckRemark, makeDemand } from '../checks/judged-check.ts';
 import { countsDamage } from '../checks/named-damage.ts';
@@ -17,9 +19,8 @@ import { findResourceGaps } from './of-resources.ts';
 
 /** The columns, measures and metrics that each kind of damage raises. */
 const RAISES: Readonly<Record<KnownGap['damage'], (metric: string) => boolean>> = {
-  lasting: (metric) =>
-    countsDamage(metric) ||
-    ['lost', 'unconfirmed', 'stuck', 'not_recovered', 'unprocessed', 'gone', 'oom_kills'].includes(metric),
+  lasting: countsLastingDamage,
+  loss: countsLastingDamage,
   duplicates: (metric) => ['duplicates', 'duplicated', 'processed_repeatedly'].includes(metric),
   repeated_deliveries: (metric) => metric === 'duplicated',
   waits: (metric) => /^outage$|^longest_|_latency_/.test(metric),
@@ -31,6 +32,13 @@ const OF_NOTES: Readonly<Partial<Record<Note['kind'], Omit<KnownGap, 'statement'
   boots_as_with_few_queues: { name: 'recovery_time', damage: 'waits' },
 };
 
+function countsLastingDamage(metric: string): boolean {
+  return (
+    countsDamage(metric) ||
+    ['lost', 'unconfirmed', 'stuck', 'not_recovered', 'unprocessed', 'gone', 'oom_kills'].includes(metric)
+  );
+}
+
 export function findKnownGaps(facts: GapFacts): readonly KnownGap[] {
   const noted = facts.notes.flatMap((note) => {
     const gap = OF_NOTES[note.kind];
@@ -41,12 +49,12 @@ export function findKnownGaps(facts: GapFacts): readonly KnownGap[] {
 
 /** Selects the gaps whose damage would fail the check, whether the scenario accepts them or not. */
 export function selectDecidingGaps(
-  expect: Expectations | null,
+  { expect, workloads }: Pick<Scenario, 'expect' | 'workloads'>,
   met: readonly KnownGap[],
 ): readonly FoundGap[] {
   if (expect === null) return [];
   return met
-    .filter(({ damage }) => forbids(expect, damage))
+    .filter(({ damage }) => forbids(expect, damage, workloads.some(isFireAndForget)))
     .map((gap) => ({ kind: gap.name, line: expect.line, statement: makeGapStatement('knownGap', gap) }));
 }
 
@@ -72,10 +80,12 @@ export function withholdPass(
   return { ...run, checked: [...run.checked, ...undecided] };
 }
 
-function forbids(expect: Expectations, damage: KnownGap['damage']): boolean {
+function forbids(expect: Expectations, damage: KnownGap['damage'], lacksConfirms: boolean): boolean {
   const { otherDamage, guarantee, scorecard = [], openColumns = [] } = expect;
   if ([expect, ...expect.anyOf].flatMap(listLimitedMetrics).some(RAISES[damage])) return true;
-  if (damage === 'lasting') return otherDamage !== 'any' || guarantee !== undefined;
+  const allowsLoss = openColumns.includes('lost') && (!lacksConfirms || openColumns.includes('unconfirmed'));
+  if (damage === 'loss' && allowsLoss) return guarantee !== undefined;
+  if (damage === 'lasting' || damage === 'loss') return otherDamage !== 'any' || guarantee !== undefined;
   if (damage === 'duplicates' && guarantee?.name === 'exactly_once') return true;
   const named = [...scorecard.map(({ column }) => column), ...openColumns];
   return otherDamage === 'strict' && !named.some(RAISES[damage]);

@@ -18,7 +18,7 @@ export function findClientGaps(facts: GapFacts): readonly KnownGap[] {
   return [
     ...toGap('messages_in_flight', 'lasting', 'bunnyRecovery', listRecoveredBunnies(facts)),
     ...toGap('messages_in_flight', 'lasting', 'libraryBuffer', listKilledWithBuffer(facts)),
-    ...toGap('messages_in_flight', 'lasting', 'qos0AtCrash', listQos0AtCrash(facts)),
+    ...toGap('messages_in_flight', 'loss', 'qos0AtCrash', listQos0AtCrash(facts)),
     ...toGap('connection_retries', 'lasting', 'addressResolution', listRetryingDeadHost(facts)),
     ...toGap('framework_recovery', 'waits', 'prefetchReduction', listReducedWorkers(facts)),
     ...toGap('extra_duplicates', 'duplicates', 'readsAfterClose', listDepartedWhileBlocked(facts)),

@@ -4,7 +4,7 @@ import { listUnsimulatedProbes } from '../../scenario/predictions/probes.ts';
 import { describeRole, isSubscriber } from '../../scenario/workload-roles.ts';
 import { SECOND_US } from '../../time.ts';
 import { type KnownGap, makeKnownGapStatement as state } from '../notes/known-gap.ts';
-import { listExposedLetterSources } from './dead-letters-in-flight.ts';
+import { listExposedLetterRoutes } from './dead-letters-in-flight.ts';
 import { type GapFacts, hasShown, isNode, listCrashes, sumPublishingRates } from './gap-facts.ts';
 
 /** A backlog of this size is about as large as one full write-ahead log (WAL). */
@@ -97,10 +97,17 @@ function findAutohealDeadLetters({ history }: GapFacts): KnownGap | null {
   return { name: 'autoheal_dead_letters', damage: 'lasting', statement: state('autohealDeadLetters', names) };
 }
 
-function findDeadLettersInFlight({ history }: GapFacts): KnownGap | null {
-  const names = listExposedLetterSources(history);
+/** If a fault has lost confirmed dead letters on a route, the run shows that damage, and its check judges it. */
+function findDeadLettersInFlight({ history, metrics }: GapFacts): KnownGap | null {
+  const shown = metrics.groups
+    .filter(({ cause, confirmed }) => cause.hazard === 'HAZ-27' && cause.fault !== null && confirmed > 0)
+    .map(({ queue }) => queue);
+  const hidden = listExposedLetterRoutes(history).filter(
+    ({ from, to }) => !shown.includes(from) && !shown.includes(to),
+  );
+  const names = [...new Set(hidden.map(({ from }) => from))];
   if (names.length === 0) return null;
-  return { name: 'messages_in_flight', damage: 'lasting', statement: state('deadLettersInFlight', names) };
+  return { name: 'messages_in_flight', damage: 'loss', statement: state('deadLettersInFlight', names) };
 }
 
 function findRecoveryTime({ history, resources = {} }: GapFacts): KnownGap | null {

@@ -37,8 +37,9 @@ export interface KnownGap {
   readonly name: KnownGapName;
   /**
    * What a real cluster can add. `lasting`: messages that are lost or stuck, or clients that do not recover.
+   * `loss`: only lost messages.
    * `repeated_deliveries`: duplicates that every consumer recognises, and so does not process.
    */
-  readonly damage: 'lasting' | 'duplicates' | 'repeated_deliveries' | 'waits';
+  readonly damage: 'lasting' | 'loss' | 'duplicates' | 'repeated_deliveries' | 'waits';
   readonly statement: Statement<KnownGapSubjects>;
 }

@@ -86,7 +86,7 @@ export function listGapCaveats(gaps: readonly KnownGap[]): readonly RunCaveat[] 
       .filter(({ statement }) => !['nearMemoryLimit', 'nearAlarm', 'noted'].includes(statement.kind))
       .map((gap) => {
         const text = describeKnownGap(gap);
-        return gap.damage === 'lasting' ? text : { topic: KNOWN_GAP_TOPICS[gap.name], text };
+        return ['lasting', 'loss'].includes(gap.damage) ? text : { topic: KNOWN_GAP_TOPICS[gap.name], text };
       })
   );
 }

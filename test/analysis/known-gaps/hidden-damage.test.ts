@@ -18,7 +18,10 @@ const FULL_QUEUE = '{ name: full, arguments: { x-max-length: 1, x-overflow: reje
 const NACKED = '{ name: extra, publish: { routing_key: full, via: b, messages: 2, confirms: true } }';
 
 describe('the dead letters of a classic queue', () => {
-  const checkLetters = (step: string, { target = 'b', queue = '', workload = '' } = {}) =>
+  const checkLetters = (
+    step: string,
+    { target = 'b', queue = '', workload = '', expectation = 'lost: 0, other_damage: any' } = {},
+  ) =>
     check(`nodes: [a, b, c]
 net_ticktime: 4s
 queues:
@@ -30,7 +33,7 @@ workloads:
   - { name: worker, consume: { queue: late, via: ${target} } }
 ${workload && `  - ${workload}`}
 chaos: [{ at: 4s, ${step} }]
-expect: { lost: 0, other_damage: any }`);
+expect: { ${expectation} }`);
 
   test('can be lost in a crash, also if another message was not confirmed', () => {
     const checked = checkLetters('kill: a, for: 1s', { queue: FULL_QUEUE, workload: NACKED });
@@ -42,6 +45,22 @@ expect: { lost: 0, other_damage: any }`);
     ['a restart of the node of their target', 'restart: b'],
   ])('can be lost in %s', (_, step) => {
     expect(checkLetters(step)).toMatchObject(IN_FLIGHT);
+  });
+
+  test.each([
+    ['lost: any', PASSED],
+    ['lost: "<= 1"', IN_FLIGHT],
+    ['unconfirmed: any', IN_FLIGHT],
+  ])('under %s', (allowed, outcome) => {
+    const expectation = `${allowed}, accept: idle_fault`;
+    expect(checkLetters('restart: b', { expectation })).toMatchObject(outcome);
+  });
+
+  test('that the run itself loses are judged by the check', () => {
+    const workload =
+      '{ name: more, publish: { routing_key: jobs, via: a, start: 7s, messages: 1, confirms: true } }';
+    const checked = checkLetters('kill: b, for: 5s', { workload, expectation: 'lost: 1' });
+    expect(checked).toMatchObject(PASSED);
   });
 
   test.each([
