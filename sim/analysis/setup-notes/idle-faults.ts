@@ -4,7 +4,7 @@
  */
 import { getOrInsert, groupBy } from '../../kernel/get-or-insert.ts';
 import { listHitNodes } from '../../scenario/chaos/hit-nodes.ts';
-import { addsNewNode, hasJoiningCommand, listJoiners } from '../../scenario/chaos/joining.ts';
+import { preparesJoin } from '../../scenario/chaos/joining.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { ChaosRow, Scenario } from '../../scenario/model.ts';
 import type { PerformedChaos } from '../../scenario/run-ending.ts';
@@ -50,7 +50,7 @@ export function judgeFaults(
   history: History,
 ): readonly JudgedFault[] {
   const faults = listPerformedFaults(performedChaos, history).filter(
-    (fault) => !preparesJoin(fault, scenario, performedChaos),
+    ({ step }) => !preparesJoin(step.number, performedChaos.rowsOfSteps, scenario.nodes),
   );
   const traffic = faults.length === 0 || metrics.work.total === 0 ? [] : metrics.listTraffic();
   if (traffic.length === 0) return [];
@@ -79,18 +79,6 @@ export function judgeFaults(
         effective.some((other) => meet(other.reach, reach)));
     return { step, row, miss: isPartOfMore ? null : miss };
   });
-}
-
-/** A new node is stopped so that it can join, and not to test anything. Once it has joined, a stop is a fault. */
-function preparesJoin(
-  { step, row }: PerformedFault,
-  { nodes }: Scenario,
-  { rowsOfSteps }: PerformedChaos,
-): boolean {
-  const isJoining = (rows: readonly ChaosRow[]): boolean => addsNewNode(row, listJoiners(rows), nodes);
-  const listEarlierRows = (): readonly ChaosRow[] =>
-    [...rowsOfSteps].flatMap(([number, each]) => (number < step.number ? each : []));
-  return hasJoiningCommand(row) && isJoining([...rowsOfSteps.values()]) && !isJoining(listEarlierRows());
 }
 
 /** Steps can share a line, so the time tells them apart. Causes have it to the millisecond. */

@@ -232,3 +232,19 @@ workloads: [{ name: shop, publish: { routing_key: log, via: mq1, rate: 1/s, stop
 chaos: [{ at: 5s, kill: [${nodes}] }]`);
   expect(result.scorecard.ends).toEqual(ends);
 });
+
+test.each([
+  ['the join of a new node has deleted its queue', '', 'stopped'],
+  ['a fault has deleted its queue before the join', '{ at: 6s, kill: mq2, for: 1s },', 'not_recovered'],
+])('only a step that is meant to do so takes a route away after the traffic: %s', (_, fault, ending) => {
+  const { result } = runText(`name: route
+rabbitmq: "3.13"
+nodes: { mq1: {}, mq2: { clustered: false } }
+workloads: [{ name: shop, publish: { routing_key: own, via: mq2, rate: 1/s, start: 2s, stop: 5s, confirms: true } }]
+chaos: [
+  { at: 1s, amqp: { queue.declare: { queue: own, durable: ${fault === ''} } }, via: mq2 }, ${fault}
+  { at: 20s, rabbitmqctl: stop_app, on: mq2 },
+  { at: 23s, rabbitmqctl: join_cluster rabbit@mq1, on: mq2 },
+  { at: 30s, rabbitmqctl: start_app, on: mq2 }]`);
+  expect(result.clients).toEqual({ shop: ending });
+});

@@ -6,6 +6,7 @@ import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { formatDisplayName } from '../../../world/records/resource-name.ts';
 import { findActionZone } from '../../../scenario/chaos/action-nodes.ts';
+import { preparesJoin } from '../../../scenario/chaos/joining.ts';
 import { getVerb } from '../../../scenario/chaos/verbs.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { findLastTurnUs } from '../../../scenario/queries/planned-size.ts';
@@ -176,10 +177,13 @@ export class RouteDemands {
     );
   }
 
+  /** A join deletes all queues of the new node, but they end with the stop before it. */
   private isDeliberate(record: RecordNumber): boolean {
-    const step = this.run.history.behind(record, 'step');
-    const action = step ? this.run.rowsOfSteps.get(step.number)?.action : undefined;
-    return action !== undefined && getVerb(action).purpose(action) === 'change';
+    const { history, rowsOfSteps, scenario } = this.run;
+    const step = history.behind(record, 'step')?.number ?? NO_RECORD;
+    const action = rowsOfSteps.get(step)?.action;
+    if (action === undefined) return false;
+    return getVerb(action).purpose(action) === 'change' || preparesJoin(step, rowsOfSteps, scenario.nodes);
   }
 }
 
