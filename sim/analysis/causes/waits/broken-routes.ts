@@ -47,7 +47,8 @@ export function findBrokenRoutes(facts: WaitFacts, found: readonly CauseDraft[])
     const hit = listHit(route);
     const names = hit.map(({ name }) => name);
     const reason = explainBrokenRoute(route, hit, facts);
-    const span = { fromUs: Math.min(reason?.timeUs ?? endUs, endUs), untilUs: endUs };
+    const fromUs = Math.max(reason?.timeUs ?? endUs, findLastResumptionUs(route, facts));
+    const span = { fromUs: Math.min(fromUs, endUs), untilUs: endUs };
     return {
       kind: 'long_wait',
       statement: makeWaitStatement('outOfService', route),
@@ -56,6 +57,17 @@ export function findBrokenRoutes(facts: WaitFacts, found: readonly CauseDraft[])
       queues: route.queue === '' ? [] : [route.queue],
     };
   });
+}
+
+/**
+ * When the readers of a route last got a message after a wait; 0 if they never did. Messages that were under way can
+ * arrive long after the route broke, and the final wait only begins then.
+ */
+function findLastResumptionUs({ queue, readers }: BrokenRoute, { deliveryWaits }: WaitFacts): number {
+  return deliveryWaits
+    .filter((wait) => wait.queue === queue && wait.end === 'recovered' && !wait.isLast)
+    .filter(({ clients }) => clients.some((name) => readers.includes(name)))
+    .reduce((lastUs, { untilUs }) => Math.max(lastUs, untilUs), 0);
 }
 
 /** A queue that nacks without any fault has nothing to recover from. Its refusals are the problem. */
