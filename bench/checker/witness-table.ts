@@ -88,7 +88,7 @@ export const WITNESSES = {
   overtaken_by_retention: 'scenarios/hazards/HAZ4-Q-08-slower-than-the-retention.yaml',
   began_behind: 'test/analysis/causes/messages/witnesses/began-behind.yaml',
   no_majority_at_end: 'scenarios/hazards/HAZ-87-wal-fills-the-volume.yaml',
-  transfer_pending: 'test/recordings/clauses/raft/r6-rebalance-waits-for-each-queue.yaml',
+  transfer_pending: 'test/analysis/causes/messages/witnesses/transfer-pending.yaml',
   members_too_old: 'scenarios/hazards/U-HAZ-34-queues-cannot-go-back.yaml',
   erased_and_leader_gone: 'scenarios/hazards/HAZ-07-boot-erases-the-last-copy.yaml',
   waits_for_old_leader: 'scenarios/hazards/HAZ-07-boot-erases-the-last-copy.yaml',
