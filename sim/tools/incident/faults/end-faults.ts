@@ -50,12 +50,14 @@ export function findExplainedLosses(
   const byOther = new Map<string, readonly TimedEvent[]>();
   /** Nodes that are connected again. If another loss follows, the earlier ones had another reason. */
   const found = new Set<string>();
+  /** Nodes that have met the next VM. What they lose afterwards is that VM, such as after a failed boot. */
+  const reunited = new Set<string>();
   for (const each of selectEventsBetween(events, endMs - notedLateMs, untilMs)) {
     const { event, node, peer = '', atMs, notedMs = atMs } = each;
     if ((node !== ended && peer !== ended) || notedMs < endMs - 500 || atMs > untilMs) continue;
     const other = node === ended ? peer : node;
-    if (event === 'nodeup') found.add(other);
-    if (event !== 'nodedown') continue;
+    if (event === 'nodeup') (atMs >= (bootMs ?? Infinity) ? reunited : found).add(other);
+    if (event !== 'nodedown' || reunited.has(other)) continue;
     const before = found.delete(other) ? [] : (byOther.get(other) ?? []);
     byOther.set(other, [...before, each]);
   }

@@ -30,8 +30,13 @@ export function deriveFindings(written: Logs, ticktimeMs: number | null): Findin
       events,
     ),
   );
+  // A node dies without a word. If its last lines are about a lost peer, that peer may have ended before it.
   const unexplained = findUnexplainedLosses(
-    logged.flatMap((outage) => findExplainedLosses(outage, events)),
+    logged.flatMap((outage) =>
+      findExplainedLosses(outage, events).filter(
+        ({ node }) => outage.kind !== 'died' || node !== outage.node,
+      ),
+    ),
     events,
   );
   const outages = [...logged, ...inferUnloggedEnds(logs, unexplained)].toSorted((a, b) => a.endMs - b.endMs);

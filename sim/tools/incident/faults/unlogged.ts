@@ -69,7 +69,10 @@ function beginsAnew(node: string, ms: number, { nodes, events }: Logs): boolean 
 /** Events after which `by` is connected to another node, or is no more. */
 const ofLinks = new Set(['nodeup', 'rabbit_up', 'nodedown']);
 
-/** The latest line of `by` about its connection to the node. A new start of `by` begins with no connection. */
+/** Events of a node after which it has no connections. */
+const ofOwnVm = new Set(['vm_halted', 'boot_began']);
+
+/** The latest line of `by` about its connection to the node, or about the end or start of its own VM. */
 function findLatestLine(
   node: string,
   by: string,
@@ -78,7 +81,7 @@ function findLatestLine(
 ): string | undefined {
   return events.findLast(
     ({ event, node: its, peer, atMs }) =>
-      its === by && atMs <= ms && (event === 'boot_began' || (peer === node && ofLinks.has(event))),
+      its === by && atMs <= ms && (ofOwnVm.has(event) || (peer === node && ofLinks.has(event))),
   )?.event;
 }
 
