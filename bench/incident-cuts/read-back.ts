@@ -124,6 +124,10 @@ class Truth {
   private readonly steps = new Map<number, Named>();
   private readonly noticed = new Set<number>();
   private readonly out = new Map<string, string>();
+  /** The nodes whose VM has ended or is frozen, so that they log nothing. */
+  private readonly silent = new Set<string>();
+  /** By node. Without a peer that logs it, only the next start shows that a node has died. */
+  private readonly unseenKills = new Map<string, Named>();
 
   constructor(private readonly nodes: number) {}
 
@@ -146,12 +150,19 @@ class Truth {
       const name = journal.text(node);
       this.out.set(name, journal.text(kind));
       if (verb !== undefined) this.found.push({ what: `${verb} ${name}`, atS: timeUs / 1e6 });
+      const peersSilent = this.silent.size - (this.silent.has(name) ? 1 : 0);
+      if (verb === 'kill' && peersSilent === this.nodes - 1) this.unseenKills.set(name, this.found.at(-1)!);
       if (journal.text(kind) === 'frozen')
         this.steps.set(number, { what: `frozen ${name}`, atS: timeUs / 1e6 });
     });
     journal.on(records.nodeState, ({ timeUs, node, state, why }) => {
       const name = journal.text(node);
       const kind = this.out.get(name);
+      if (['down', 'frozen'].includes(journal.text(state))) this.silent.add(name);
+      else {
+        this.silent.delete(name);
+        this.unseenKills.delete(name);
+      }
       // A hook of Kubernetes stops the application, and then the VM ends.
       if (journal.text(state) === 'down' && journal.text(why) === 'stop' && kind === 'app_stopped') {
         const at = this.found.findLastIndex(({ what }) => what === `stop_app ${name}`);
@@ -183,9 +194,8 @@ class Truth {
       if (frozen !== undefined) return [{ what: `freeze ${frozen}`, atS }];
       return /^(?:kill|power|stop|frozen|freeze)/.test(what) ? [] : [{ what: `? ${what}`, atS }];
     });
-    // Without a peer, only the next start shows that a node has died.
-    const isUnseen = this.nodes === 1 && this.found.at(-1)?.what.startsWith('kill ') === true;
-    return [...(isUnseen ? this.found.slice(0, -1) : this.found), ...ofLinks].toSorted(
+    const unseen = new Set(this.unseenKills.values());
+    return [...this.found.filter((fault) => !unseen.has(fault)), ...ofLinks].toSorted(
       (a, b) => a.atS - b.atS,
     );
   }

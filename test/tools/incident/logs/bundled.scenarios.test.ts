@@ -20,14 +20,22 @@ const ambiguous: Readonly<Record<string, string>> = {
   'HAZ-15-false-majority-confirms-alone': 'two cuts, one after the other, look like a partition',
   'HAZ4-Q-09-forced-down-to-one-member': 'a node that is cut off dies before anyone notes the cut',
   'U-HAZ-22-nobody-may-lead': 'a slow link',
+  'republishing-makes-duplicates': 'a freeze that ends before anyone times out only delays a line',
+  'silent-node-is-detected-by-the-tick': 'a node that freezes and then dies looks like one without power',
   'sync-over-narrow-link': 'a link that is too narrow looks like a cut',
 };
 
 const clear = files.filter((file) => !(path.basename(file, '.yaml') in ambiguous));
 
-const CRASH_LOOP = path.join('hazards', 'HAZ-83-restart-needs-twice-the-wal.yaml');
+/** A crash loop, a boot that fails, a death after that of a peer, and a death while peers are stopped. */
+const ALWAYS = [
+  'hazards/HAZ-83-restart-needs-twice-the-wal.yaml',
+  'ha-semantics/1-cluster/forgetting-a-node-deletes-its-queues.yaml',
+  'ha-semantics/1-cluster/persistent-messages-survive-a-restart.yaml',
+  'ha-semantics/4-promotion/forgetting-a-leader-promotes-a-stopped-mirror.yaml',
+].map((file) => path.normalize(file));
 
-test.each([...new Set([CRASH_LOOP, ...share(clear, 8)])])(
+test.each([...new Set([...ALWAYS, ...share(clear, 8)])])(
   'the faults of %s are found in the logs of its nodes',
   (file) => {
     const [scenario] = load(path.join(folder, file));
