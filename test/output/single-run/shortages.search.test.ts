@@ -119,7 +119,7 @@ describe('no false all-clear', () => {
 
   test('an alarm that outlasts the publishers is reported', () => {
     const answer = simulateAnswer({ ...classic, disk: '280MB', workloads: [shop({ messages: 58 })] });
-    expect(answer).toMatchObject({ label: 'At risk', gravity: 'unsure', hazard: 'HAZ-86' });
+    expect(answer).toMatchObject({ label: 'Blocked', gravity: 'unsure', hazard: 'HAZ-86' });
   });
 
   test('a short alarm opens the answer and gets a tested fix, but leaves the verdict alone', () => {
