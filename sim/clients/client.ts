@@ -117,6 +117,9 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
   /** Begins this many more jobs, even after its `stop`. Only publishers and RPC clients begin any. */
   sendMore(_messages: number): void {}
 
+  /** Lets a publisher give up each message that is nacked from now on. */
+  stopRepeatingNacked(): void {}
+
   /** True if the client has been trying to connect since before this time, and has not tried every host after it. */
   mayReconnectAfter(timeUs: number): boolean {
     const { connection, addresses, failuresUs } = this;

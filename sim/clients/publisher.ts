@@ -43,7 +43,7 @@ const EXIT_US = 10_000;
 
 export class Publisher extends PacedClient {
   private readonly reliable: boolean;
-  private readonly republishesNacked: boolean;
+  private republishesNacked: boolean;
   private readonly source: MessageSource;
   /** The unsent messages that the outbox held when the process last ended. */
   private turnsInOutbox = 0;
@@ -416,6 +416,10 @@ export class Publisher extends PacedClient {
     this.metQuestions.add('nacked');
     this.citeOnce(nacked, { [this.nackKey]: false });
   };
+
+  override stopRepeatingNacked(): void {
+    this.republishesNacked = false;
+  }
 
   private retryRefusedLater(): void {
     const again = this.refused;

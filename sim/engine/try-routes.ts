@@ -21,7 +21,13 @@ import { RouteWatch } from '../analysis/facts/routes/route-watch.ts';
 import { fail } from '../kernel/invariant.ts';
 import { computeLongestWorkUs } from '../scenario/workload-roles.ts';
 import { SECOND_US } from '../time.ts';
-import { advanceInSlices, beginContinuation, countAllowedEvents, sendMore } from './run/continuation.ts';
+import {
+  advanceInSlices,
+  beginContinuation,
+  countAllowedEvents,
+  sendMore,
+  stopRepeatingNacked,
+} from './run/continuation.ts';
 import { createCluster } from './run/create-cluster.ts';
 import { OpenExperiment } from './run/experiment.ts';
 import type { FastForwardPlan } from './run/fast-forward/fast-forward.ts';
@@ -90,9 +96,12 @@ function* continueRun(
     );
     const isComplete = yield* advanceInSlices(experiment, pauseUs);
     broken = listBrokenRoutes(watch, demands, window);
-    // A publisher that repeats each nacked message uses up the events, but its route is known to be broken.
     // A full queue first gets the time in which a handler makes room.
-    const isRefused = experiment.nowUs >= fromUs + workUs && areAllRefused(watch, broken, lastRoundUs);
+    const couldMakeRoom = experiment.nowUs >= fromUs + workUs;
+    // Repeating a backlog against a queue that takes nothing only costs events. New messages show when it is back.
+    if (couldMakeRoom) stopRepeatingNacked(experiment, listStoppedAtQueue(broken));
+    // The repetitions of a service, or of a large backlog, can still use up the events. Such a route is broken.
+    const isRefused = couldMakeRoom && areAllRefused(watch, broken, lastRoundUs);
     if (!isComplete && !isRefused) {
       const value = `${countAllowedEvents(scenario)}`;
       const brokenOff = { limit: 'events', value, timeUs: experiment.nowUs, longestQueues: [] } as const;
@@ -113,4 +122,8 @@ function* continueRun(
     pauseUs = Math.min(PAUSE_US.longest, pauseUs * 2);
     if (round < GROWING_ROUNDS) burst *= 2;
   }
+}
+
+function listStoppedAtQueue(broken: readonly BrokenRoute[]): ReadonlySet<string> {
+  return new Set(broken.flatMap(({ sender, stop }) => (stop === 'queue' ? sender.client : [])));
 }

@@ -30,6 +30,11 @@ export function sendMore({ clients }: OpenExperiment, countMessages: (workload: 
   }
 }
 
+/** Lets these clients give up the messages that are nacked from now on. */
+export function stopRepeatingNacked({ clients }: OpenExperiment, names: ReadonlySet<string>): void {
+  for (const client of clients) if (names.has(client.name)) client.stopRepeatingNacked();
+}
+
 /** Returns false if the limit on events has ended the experiment. */
 export function* advanceInSlices(experiment: OpenExperiment, durationUs: number): Generator<void, boolean> {
   const untilUs = experiment.nowUs + durationUs;

@@ -169,13 +169,28 @@ describe('the trial of routes in a setup with many events', () => {
     });
   });
 
-  test('finds a route broken if its publisher uses up the events by repeating nacked messages', () => {
+  test('ends within the limit if some publishers repeat nacked messages, and others get no answer', () => {
+    const publish = 'routing_key: jobs, rate: 7/s, stop: 35s, confirms: true, republish_unconfirmed: true';
+    const { result } = runText(`name: route
+rabbitmq: "3.10"
+nodes: [mq1, mq2, mq3]
+queues: [{ name: jobs, type: quorum, declare_on: mq1 }]
+workloads:
+  - { name: shop, publish: { ${publish}, via: [mq1, mq2, mq3] } }
+  - { name: till, publish: { ${publish}, via: mq3 } }
+chaos: [{ at: 10s, kill: mq1 }, { at: 20s, kill: mq2 }]
+limits: { events: 300000 }`);
+    expect(result.scorecard).toMatchObject({ isIncomplete: false, ends: ['queue_down'] });
+  });
+
+  test('finds a route broken if a service uses up the events by repeating nacked outputs', () => {
     const { result } = runText(`name: route
 rabbitmq: "3.13"
 nodes: [mq1, mq2]
-queues: [{ name: jobs, declare_on: mq1 }]
+queues: [{ name: inputs, declare_on: mq2 }, { name: jobs, declare_on: mq1 }]
 workloads:
-  - { name: shop, publish: { exchange: amq.fanout, via: mq2, rate: 50/s, stop: 8s, confirms: true, republish_unconfirmed: true } }
+  - { name: shop, publish: { routing_key: inputs, via: mq2, rate: 5/s, stop: 4s, confirms: true } }
+  - { name: billing, service: { queue: inputs, via: mq2, prefetch: 50, publish: { exchange: amq.fanout, confirms: true } } }
 bindings: [{ source: amq.fanout, destination: jobs }]
 chaos: [{ at: 5s, kill: mq1 }]
 limits: { events: 300000 }`);
