@@ -39,7 +39,7 @@ export function findBrokenRoutes(facts: WaitFacts, found: readonly CauseDraft[])
     (route) =>
       route.hasWorked &&
       !isRefusedByDesign(route, facts) &&
-      !stalledQueues.has(route.queue) &&
+      ![route.queue, ...(route.sources ?? [])].some((queue) => stalledQueues.has(queue)) &&
       !listHit(route).some(({ name }) => reported.has(name)),
   );
   return [...groupBy(unreported, (route) => listHit(route)[0]!).values()].map(([first]): WaitCauseDraft => {

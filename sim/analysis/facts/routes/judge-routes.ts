@@ -25,6 +25,8 @@ export interface BrokenRoute {
   readonly queue: string;
   /** The workloads or links that should process the messages, and do not. */
   readonly readers: readonly string[];
+  /** For `queue`: the queues from which a shovel or federation link brings the sender's messages to it. */
+  readonly sources?: readonly string[];
   readonly lost?: LostRoute;
   /** For `sender`: a way that it has lost as well. If its exchange went with that, the broker closes its channel. */
   readonly missed?: BrokenRoute;
@@ -166,8 +168,11 @@ class RouteJudge {
     const readers = this.listReaders(id);
     const idle = readers.filter((reader) => !this.hasHandled(reader, id, routedUs));
     const isServed = idle.length < (this.demands.isStream(queue) ? 1 : readers.length);
-    if (!this.follows(storedUs, routedUs))
-      return { sender, stop: 'queue', queue, readers: [], hasWorked: storedUs !== NEVER_US };
+    if (!this.follows(storedUs, routedUs)) {
+      const reached = [...sender.legs.keys()].map((each) => this.watch.journal.text(each));
+      const sources = this.demands.listLinkSources(queue).filter((name) => reached.includes(name));
+      return { sender, stop: 'queue', queue, readers: [], sources, hasWorked: storedUs !== NEVER_US };
+    }
     if (readers.length === 0 || isServed) return null;
     return { sender, stop: 'readers', queue, readers: idle.map(({ name }) => name), hasWorked: true };
   }

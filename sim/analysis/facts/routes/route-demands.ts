@@ -97,6 +97,11 @@ export class RouteDemands {
     return this.run.history.queue(queue).type === 'stream';
   }
 
+  /** The queues from which shovels and federation links have brought messages to this one. */
+  listLinkSources(queue: string): readonly string[] {
+    return [...this.run.history.queue(queue).linkSources].map(({ name }) => name);
+  }
+
   /** What took the way into this queue from the sender, if anything did. */
   findLoss({ workload }: RouteSender, queue: number): LostRoute | null {
     const { journal } = this.written;
