@@ -95,7 +95,7 @@ function measureEnding(groups: readonly JobGroup[], facts: JobFacts): Symptom {
 }
 
 /**
- * Only the broker's counters tell whether a discarded dead letter broke a promise, another queue kept a lost message, or
+ * Only the broker's counters tell whether a discarded dead letter was lost without a confirm, another queue kept a lost message, or
  * a running queue holds one back.
  */
 function summariseGroup(group: JobGroup, facts: JobFacts): ProblemSummary {
@@ -107,7 +107,7 @@ function summariseGroup(group: JobGroup, facts: JobFacts): ProblemSummary {
     confirmed,
   };
   const lost = confirmed ? messages.confirmed_lost : messages.unconfirmed_lost;
-  if (DEAD_LETTER_REASONS.has(group.reason) && lost > 0) return { ...summary, kind: 'lost' };
+  if (!confirmed && DEAD_LETTER_REASONS.has(group.reason) && lost > 0) return { ...summary, kind: 'lost' };
   if (summary.kind === 'lost' && lost === 0 && messages.lost_from_queue > 0)
     return { ...summary, isInOneQueue: true };
   const isHeldBack = findWaitKind(summary) === 'not_consumed' && messages.held_back > 0;

@@ -1,11 +1,11 @@
-// Promise: a message that is discarded as a dead letter before anybody got it is lost.
+// Promise: scripts can tell by the headline's kind how a dead letter was discarded before anybody got it.
 import { expect, test } from 'vitest';
 import { nameHeadline } from '../../../sim/output/words/headline-kinds.ts';
 import { loadText, simulate } from '../../simulation.ts';
 
 test.each([
-  ['to no queue', 'nowhere', true, 'confirmed_lost', 'bad'],
-  ['into a cycle', 'orders', true, 'confirmed_lost', 'bad'],
+  ['to no queue', 'nowhere', true, 'dropped', 'unsure'],
+  ['into a cycle', 'orders', true, 'dropped', 'unsure'],
   ['into a cycle', 'orders', false, 'unconfirmed_lost', 'unsure'],
 ])('messages expire %s (key %s, confirms: %s)', (_, key, confirms, name, gravity) => {
   const [scenario] = loadText(
