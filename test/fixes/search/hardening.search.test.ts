@@ -45,8 +45,10 @@ chaos: [{ at: 5s, rolling_restart: [n2, n3], downtime: 2s, pause: 5s }, { at: 35
   expect(advice.set!.join()).not.toContain('ha-sync-mode');
   expect(advice.step_table!.rows[0]!.changes).toEqual(['policies.ha.definition.ha-sync-mode=automatic']);
   expect(advice.set).toContain('queues.q.type=quorum');
-  const [first, ...others] = advice.step_table!.rows.map(({ role }) => role === 'optional');
-  expect([first, new Set(others)]).toEqual([false, new Set([true])]);
+  // The publisher only knows the node that stays down, so its addresses are part of the cure.
+  const { rows } = advice.step_table!;
+  expect(rows[1]!.changes).toContain('workloads.desk.publish.via=[n1, n2, n3]');
+  expect(rows.map(({ role }) => role)).toEqual(['cure', 'cure', 'optional', 'optional']);
   expect(advice.diff).toBeDefined();
 });
 
