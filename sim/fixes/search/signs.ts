@@ -15,6 +15,7 @@ import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { Trial } from '../trials/trials.ts';
 import type { ProblemGoal } from './goals.ts';
 import { listHitServices } from './places.ts';
+import { listOpenProblems } from './problems.ts';
 import { findCauseKind } from './sizes.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 
@@ -66,6 +67,7 @@ export function readSigns(
       (result.scorecard.ends.includes('partitioned') || result.at_stake !== undefined),
     queue_failed:
       isFailover &&
+      !(kind === 'not_recovered' && onlyFailsToConnect(result)) &&
       (is('stuck', 'cluster_down', 'not_recovered', 'wait') ||
         (is('lost') && groups.some(({ confirmed }) => confirmed))),
     client_stalled: isWaitCause,
@@ -82,6 +84,14 @@ export function readSigns(
     duplicates: repeating.flatMap(({ workloads }) => workloads),
     repeated_outputs: repeating.flatMap(({ sources }) => sources.map(({ name }) => name)),
   };
+}
+
+/** True if every client that does not recover waits for a node to connect to, which no type of queue changes. */
+function onlyFailsToConnect(result: Trial['run']['result']): boolean {
+  const causes = listOpenProblems(result, 'not_recovered').flatMap((problem) => problem.causes);
+  // The problem that the chain explains has no cause of its own.
+  const kinds = [findCauseKind(result, 'not_recovered'), ...causes.map(({ kind }) => kind)];
+  return kinds.every((kind) => kind === 'wait_server');
 }
 
 /** The services at which duplicates began. If several have a few each, all of them count. */

@@ -224,6 +224,21 @@ test('a consumer that never recovers is brought back, although another one takes
   ).toEqual([1, 0]);
 });
 
+test('a publisher that only knows a stopped node is cured by addresses, without a quorum queue', () => {
+  const { step_table: table } = advise(`name: address
+rabbitmq: "3.13"
+nodes: [a, b]
+queues: [{ name: q }]
+policies: [{ name: ha, pattern: ^q$, definition: { ha-mode: all, ha-sync-mode: automatic } }]
+workloads:
+  - { name: desk, publish: { routing_key: q, via: a, messages: 5, confirms: true } }
+  - { name: depot, consume: { queue: q, via: b, prefetch: 10 } }
+chaos: [{ at: 5s, rabbitmqctl: stop_app, on: a }]`).do_this!;
+  const cure = table!.rows.filter(({ role }) => role === 'cure').flatMap(({ changes }) => changes);
+  expect(cure).toContain('workloads.desk.publish.via=[a, b]');
+  expect(cure).not.toContain('queues.q.type=quorum');
+});
+
 test('a publisher whose confirms never come gets an outbox, and its cluster a strategy', () => {
   const { set = [] } = advise(`name: glitch
 nodes: [n1, n2, n3]
