@@ -100,7 +100,11 @@ function explainBrokenRoute(
     return (
       obstacles.explain({ ...lastSecond, workloads: [sender.workload], wants: 'publish' }) ??
       citeAlarm(history, endUs) ??
-      (missed === undefined ? null : explainBrokenRoute(missed, hit, facts))
+      (missed === undefined ? null : explainBrokenRoute(missed, hit, facts)) ??
+      // A caller that can send its requests still gets no reply if its servers are held up.
+      (isCaller(sender.workload)
+        ? obstacles.explain({ ...lastSecond, workloads: [sender.workload], wants: 'reply' })
+        : null)
     );
   return (
     clients.findAbsence(hit[0]!, endUs)?.reason ??
