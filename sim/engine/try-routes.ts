@@ -99,7 +99,7 @@ function* continueRun(
     // A full queue first gets the time in which a handler makes room.
     const couldMakeRoom = experiment.nowUs >= fromUs + workUs;
     // Repeating a backlog against a queue that takes nothing only costs events. New messages show when it is back.
-    if (couldMakeRoom) stopRepeatingNacked(experiment, listStoppedAtQueue(broken));
+    if (couldMakeRoom) stopRepeatingNacked(experiment, listHeldUpSenders(broken));
     // The repetitions of a service, or of a large backlog, can still use up the events. Such a route is broken.
     const isRefused = couldMakeRoom && areAllRefused(watch, broken, lastRoundUs);
     if (!isComplete && !isRefused) {
@@ -124,6 +124,7 @@ function* continueRun(
   }
 }
 
-function listStoppedAtQueue(broken: readonly BrokenRoute[]): ReadonlySet<string> {
-  return new Set(broken.flatMap(({ sender, stop }) => (stop === 'queue' ? sender.client : [])));
+/** Nacks can also stop a route at its sender, whose window they fill, or at a queue that is gone. */
+function listHeldUpSenders(broken: readonly BrokenRoute[]): ReadonlySet<string> {
+  return new Set(broken.flatMap(({ sender, stop }) => (stop === 'readers' ? [] : sender.client)));
 }
