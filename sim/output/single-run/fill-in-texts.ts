@@ -1,6 +1,6 @@
 /** Puts the sentences of a run where its diagnosis has only their indexes. `texts` are those of its narration. */
 import type { Attribution, Chain } from '../../analysis/result/chain.ts';
-import type { ProblemCause, RunProblem } from '../../analysis/result/problems.ts';
+import type { ProblemCause, ProblemMetrics, RunProblem } from '../../analysis/result/problems.ts';
 import type { ExplainedProblems, FoundChain, RunDiagnosis } from '../../analysis/result/diagnosis.ts';
 import type { Unworded } from '../../analysis/result/unworded.ts';
 
@@ -46,7 +46,9 @@ function fillInAttribution(
 }
 
 export function fillInProblem(texts: readonly string[], problem: RunProblem<Unworded>): RunProblem {
-  const { parts, headline, causes, ...measured } = problem;
+  const { parts, headline, causes } = problem;
+  // The fields keep their places, which are those of the JSON.
+  const measured: ProblemMetrics = problem;
   return {
     ...measured,
     ...(parts && {

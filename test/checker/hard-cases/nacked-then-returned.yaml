@@ -19,5 +19,5 @@ workloads:
 chaos:
   - { at: 1.15s, for: 3s, cut_one_way: [ rabbit2, rabbit3 ] }
 settle: 5s
-limits: { events: 100000 }
+limits: { events: 1000000 }
 seed: 3
