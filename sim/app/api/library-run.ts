@@ -6,6 +6,7 @@ import { renderHtmlReport } from '../../runner/html-report.ts';
 import type { RunOutcomes } from '../../engine/scenario-run.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
+import type { Judgement } from '../../analysis/checks/expectations.ts';
 
 export interface LibraryRun {
   /** What `watership run --json` prints. */
@@ -18,7 +19,7 @@ export interface LibraryRun {
   /** The key events, at most fifteen. */
   readonly story: readonly { readonly timeUs: number; readonly sentence: string }[];
   /** Each expectation with its observed value. */
-  readonly judgement: Omit<ScenarioRun['judgement'], 'checked'> & {
+  readonly judgement: Omit<Judgement, 'checked'> & {
     readonly checked: readonly Omit<CheckedExpectation, 'key'>[];
   };
   /** The data for `renderReport`; null without `forReport`. */

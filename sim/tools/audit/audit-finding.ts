@@ -1,8 +1,9 @@
 /** What an audit finds. Field names are those of `audit --json`. Types only. */
 import type { Finding, FindingLocation } from '../../analysis/result/finding.ts';
 import type { Scorecard, ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
-import type { Cost, DecidingFacts, Risk } from '../rules/index.ts';
+import type { Cost, DecidingFacts } from '../rules/index.ts';
 import type { FactName } from '../readers/cluster-answers.ts';
+import type { ProblemTraits } from '../../analysis/problems/problem-traits.ts';
 
 /** The runs that prove a risk: the failure has a cost, which the fix reduces. */
 export interface Proof {
@@ -51,7 +52,9 @@ export interface AuditFinding extends Finding {
 }
 
 /** A finding until it is ranked. Programs never get `traits`: `kind` is their name. */
-export interface ExaminedFinding extends AuditFinding, Pick<Risk, 'traits'> {}
+export interface ExaminedFinding extends AuditFinding {
+  readonly traits?: ProblemTraits;
+}
 
 /** Something that was assumed, or that was not checked. */
 export interface Remark {
