@@ -47,10 +47,10 @@ function sayable({ name, netTicktimeUs, partitionHandling, nodes, topology }: Sc
     name,
     netTicktimeUs,
     partitionHandling,
-    // If a cluster has no name, the files use the name of the scenario.
+    // If a cluster has no name, the files use the name of the scenario. They also write out every default.
     nodes: nodes.map(({ name: node, config }) => [
       node,
-      { ...config, clusterName: config.clusterName ?? name },
+      { ...config, clusterName: config.clusterName ?? name, writtenFields: undefined },
     ]),
     topology: {
       ...topology,
