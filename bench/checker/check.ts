@@ -94,7 +94,8 @@ export function checkAnswer(answer: RunAnswer, recording: RunRecording): readonl
   const ofDoubts = listDoubts(recording.run.result.services)
     .filter(isSameWorkDoubt)
     .map(describeSameWorkDoubt);
-  const headline = answer.problems.every((problem) => !problem.headline) ? [] : [answer.sentence];
+  const hasHeadline = recording.run.result.diagnosis.problems.some((problem) => problem.headline);
+  const headline = hasHeadline ? [answer.sentence] : [];
   const others = headline.map((text) =>
     [...ofJobs, ...ofDoubts].reduce((rest, sentence) => rest.replace(sentence, ''), omitReach(text)).trim(),
   );

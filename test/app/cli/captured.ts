@@ -204,9 +204,9 @@ function fakeRun(
     judgement: { checked, failures: [], anyOf: [], sometimes: null, hazard: null },
     buildReport:
       forReport === true
-        ? (_: unknown, replayCommand: string) => ({
+        ? ({ result }: Pick<ScenarioRun, 'result' | 'judgement'>, replayCommand: string) => ({
             ...sample,
-            result: { ...sample.result, scenario: scenario.name, seed },
+            result,
             scenarioPath: scenario.source.file,
             replayCommand,
           })
