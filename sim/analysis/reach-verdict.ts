@@ -38,7 +38,9 @@ export interface RunVerdict {
   /** Each expectation, and whether it held. */
   readonly judgement: JudgedRun;
   readonly moreFailures: readonly OtherFailure[];
-  /** The limit that the diagnosis leads with: that of the run, or that of the trial of its routes if nothing is proven. */
+  /**
+   * The limit that the diagnosis leads with: that of the run, or that of the trial of its routes if nothing is proven.
+   */
   readonly leadingLimit: BrokenOff | null;
   /** How many messages the run processed, and its gaps. A pass means little if nothing was tested. */
   readonly proof: ReturnType<typeof measureProof>;

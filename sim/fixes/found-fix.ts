@@ -1,7 +1,7 @@
 /**
- * What the search for a fix returns. The search composes no sentence: `describeFix` in sim/output/advice does, and quotes
- * the rows of the catalog and the settings that are referred to here. Those hold functions, so a `FoundFix` can neither be
- * sent to a worker nor cached. Types only.
+ * What the search for a fix returns. The search composes no sentence: `describeFix` in sim/output/advice does, and
+ * quotes the rows of the catalog and the settings that are referred to here. Those hold functions, so a `FoundFix` can
+ * neither be sent to a worker nor cached. Types only.
  */
 import type { Scenario } from '../scenario/model.ts';
 import type { AdviceDiff } from '../analysis/result/answer.ts';

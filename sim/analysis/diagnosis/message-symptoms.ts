@@ -95,8 +95,8 @@ function measureEnding(groups: readonly JobGroup[], facts: JobFacts): Symptom {
 }
 
 /**
- * Only the broker's counters tell whether a discarded dead letter was lost without a confirm, another queue kept a lost message, or
- * a running queue holds one back.
+ * Only the broker's counters tell whether a discarded dead letter was lost without a confirm, another queue kept a lost
+ * message, or a running queue holds one back.
  */
 function summariseGroup(group: JobGroup, facts: JobFacts): ProblemSummary {
   const { messages } = facts;

@@ -2,13 +2,17 @@
 import { isKnownGap } from '../../scenario/results.ts';
 import type { Failure, AnalysedResult, Verdict } from './result.ts';
 
-/** The verdict of a complete run. It is `unknown` if its only failure is that the trial of its routes reached a limit. */
+/**
+ * The verdict of a complete run. It is `unknown` if its only failure is that the trial of its routes reached a limit.
+ */
 export function decideVerdict(failures: readonly Partial<Pick<Failure, 'line' | 'limit'>>[]): Verdict {
   if (failures.length === 0) return 'passed';
   return failures.every(({ limit }) => limit !== undefined) ? 'unknown' : 'failed';
 }
 
-/** True if a limit ended the run or the trial of its routes. How such a run ends is not known, even if it has failed. */
+/**
+ * True if a limit ended the run or the trial of its routes. How such a run ends is not known, even if it has failed.
+ */
 export function hasReachedLimit({ failures }: Pick<AnalysedResult, 'failures'>): boolean {
   return failures.some(({ limit }) => limit !== undefined);
 }

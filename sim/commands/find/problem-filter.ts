@@ -7,8 +7,8 @@
  *   wait, duplicates        only beyond `--max-outage`, or with `--duplicates`
  *   failed expectations     only if nothing else counts
  *
- * A problem with several recorded causes counts once for each, because each may need its own fix. No sentence is read or
- * written here: describe-problem.ts words what was selected.
+ * A problem with several recorded causes counts once for each, because each may need its own fix. No sentence is read
+ * or written here: describe-problem.ts words what was selected.
  */
 import { hasReachedLimit } from '../../analysis/result/check-verdict.ts';
 import type { DescribedCause, RecordedCause } from '../../analysis/causes/chain/cause-list.ts';

@@ -86,7 +86,9 @@ interface CoverageWords {
   readonly isCaveat: boolean;
 }
 
-/** With `ofFailures`, a value that is the user's to choose is named with the change, because they only pass with both. */
+/**
+ * With `ofFailures`, a value that is the user's to choose is named with the change, because they only pass with both.
+ */
 export function describePrevention(found: FoundAdvice, ofFailures?: CoverageWords): PreventiveAdvice {
   const { run, patch, tried, untested, hasSkippedRuns } = found;
   const choices = describeChoices(found);

@@ -30,7 +30,7 @@ export function deriveFindings(written: Logs, ticktimeMs: number | null): Findin
       events,
     ),
   );
-  // A node dies without a word. If its last lines are about a lost peer, that peer may have ended before it.
+  // A killed node logs nothing. If its last lines are about a lost peer, that peer may have ended before it.
   const unexplained = findUnexplainedLosses(
     logged.flatMap((outage) =>
       findExplainedLosses(outage, events).filter(
