@@ -56,7 +56,10 @@ export interface Version extends Behaviours {
   readonly configKeys: 3 | 4;
   /** The key of `rabbitmq.conf` for the most channels of a connection. */
   readonly channelMaxKey: 'channel_max' | 'max_channels_per_connection';
-  /** The major version of `rabbitmqadmin`: 1 for as long as the management plugin ships it. */
+  /**
+   * The major version of `rabbitmqadmin` in the official management image. Up to 4.2, the management plugin also serves
+   * version 1, but since December 2025 the images of 4.0 and later install only version 2.
+   */
   readonly rabbitmqadmin: 1 | 2;
   /** The rules by which limits of memory and disk are read. */
   readonly limits: LimitReading;

@@ -115,7 +115,7 @@ function describePatch(found: FoundAdvice, patch: TestedPatch): PreventiveAdvice
   const { set, command, steps, fixed, evidence, migrations, grownQueues, diff, onlyMoves } = patch;
   const edits = extendEdits(patch.edits);
   const lines = representatives
-    ? expandLines(representatives, listChanges(edits), listLines(edits))
+    ? expandLines(representatives, listChanges(edits), listLines(edits), scenario.rabbitmq)
     : listLines(edits);
   const claims = [
     ...(patch.checked ? [claimChecked(patch.checked)] : []),

@@ -3,12 +3,12 @@
  * file, a policy, the arguments of a queue, a shell, or the code of clients.
  */
 import type { FieldTable, FieldValue } from '../../scenario/model.ts';
-import { DEFAULT_VERSION, getVersion } from '../../catalog/versions/versions.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
-import { formatShellCommand, selectVhost, toWord } from '../../scenario/settings/shell-commands.ts';
+import { formatShellCommand, selectVhost } from '../../scenario/settings/shell-commands.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { formatFlowValue } from '../../scenario/text/flow-text.ts';
+import { formatAdminCommand } from './admin-commands.ts';
 
 /** Changes in the code of clients, by the key of their workload. Each gets the value as it is written. */
 const ofClients: Readonly<Record<string, (value: string) => string>> = {
@@ -42,7 +42,7 @@ const CLIENT_KEY = /^workloads\..+?\.(?:publish|consume|service|get|rpc)\.(\w+)(
 /** The lines for these changes, without repeats. */
 export function buildAdviceLines(
   changes: readonly { readonly path: string; readonly value: FieldValue }[],
-  rabbitmq: string = DEFAULT_VERSION,
+  rabbitmq?: string,
 ): readonly AdviceLine[] {
   const lines = new Map<string, AdviceLine>();
   const clients = new Set<string>();
@@ -64,7 +64,7 @@ export function buildAdviceLines(
 }
 
 /** Null for parts of a scenario that no file or command of a real cluster has, such as a step of `chaos`. */
-function toAdviceLine(path: string, data: FieldValue, rabbitmq: string): AdviceLine | null {
+function toAdviceLine(path: string, data: FieldValue, rabbitmq?: string): AdviceLine | null {
   const [, group = '', rest = ''] = /^(\w+)(?:\.(.+))?$/.exec(path) ?? [];
   if (rest === '+') {
     const text = formatAddition(group, data as FieldTable, rabbitmq);
@@ -114,44 +114,27 @@ function unquoteValue(value: FieldValue): string {
 }
 
 /** The command that adds such a row to a running cluster. */
-function formatAddition(group: string, row: FieldTable, rabbitmq: string): string | null {
-  const { vhost = '/', ...fields } = row;
-  const isFirstAdmin = getVersion(rabbitmq).rabbitmqadmin === 1;
-  const declare = (what: string, { cluster: _cluster, ...properties }: FieldTable): string => {
-    const words = Object.entries(properties).flatMap(([key, value]) =>
-      isFirstAdmin ? [`${key}=${toWord(value)}`] : [`--${key.replace('_', '-')}`, value],
-    );
-    return formatShellCommand(
-      'rabbitmqadmin',
-      ...(vhost === '/' ? [] : ['--vhost', vhost]),
-      'declare',
-      what,
-      ...words,
-    );
-  };
+function formatAddition(group: string, row: FieldTable, rabbitmq?: string): string | null {
   switch (group) {
     case 'exchanges':
-      return declare('exchange', fields);
+      return formatAdminCommand('declare', 'exchange', row, rabbitmq);
     case 'queues': {
-      const { type: writtenType, arguments: written, ...others } = fields;
+      const { type: writtenType, arguments: written, ...others } = row;
       const { 'x-queue-type': type = writtenType, ...table } = toMap(written);
-      return declare('queue', {
+      const queue = {
         ...others,
         durable: others['durable'] ?? true,
-        ...(type !== undefined && { [isFirstAdmin ? 'queue_type' : 'type']: type }),
+        ...(type !== undefined && { queue_type: type }),
         ...(Object.keys(table).length > 0 && { arguments: table }),
-      });
+      };
+      return formatAdminCommand('declare', 'queue', queue, rabbitmq);
     }
-    case 'bindings':
-      return declare('binding', {
-        source: '',
-        destination_type: 'queue',
-        destination: '',
-        routing_key: '',
-        ...fields,
-      });
+    case 'bindings': {
+      const binding = { source: '', destination_type: 'queue', destination: '', routing_key: '', ...row };
+      return formatAdminCommand('declare', 'binding', binding, rabbitmq);
+    }
     case 'policies': {
-      const { name = '', pattern = '', priority, 'apply-to': applyTo = 'all', definition = {} } = row;
+      const { vhost, name = '', pattern = '', priority, 'apply-to': applyTo = 'all', definition = {} } = row;
       const options = [
         ...selectVhost(vhost),
         ...(priority === undefined ? [] : ['--priority', priority]),

@@ -10,18 +10,21 @@ export function expandLines(
   representatives: Representatives,
   changes: readonly Change[],
   lines: readonly AdviceLine[],
+  rabbitmq?: string,
 ): readonly AdviceLine[] {
   const commands = changes
     .filter(({ path }) => path.endsWith('.+'))
-    .flatMap((change) => buildAdviceLines([change]).map(({ text }) => ({ change, text })));
+    .flatMap((change) => buildAdviceLines([change], rabbitmq).map(({ text }) => ({ change, text })));
   return lines.flatMap((line) => {
     const command = commands.find(({ text }) => line.text === text || line.text.startsWith(`${text} #`));
     if (command === undefined) return line;
     const comment = line.text.slice(command.text.length);
-    return buildAdviceLines(expandChanges(representatives, [command.change])).map(({ place, text }) => ({
-      place,
-      text: text + comment,
-    }));
+    return buildAdviceLines(expandChanges(representatives, [command.change]), rabbitmq).map(
+      ({ place, text }) => ({
+        place,
+        text: text + comment,
+      }),
+    );
   });
 }
 

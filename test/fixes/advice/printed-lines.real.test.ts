@@ -1,10 +1,13 @@
 // Promise: a real cluster on which the printed lines are typed ends up like the scenario that was tested.
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { getVersion } from '../../../sim/catalog/versions/versions.ts';
 import { type Edits, listChanges } from '../../../sim/fixes/edits/edit.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
+import { formatShellCommand } from '../../../sim/scenario/settings/shell-commands.ts';
 import { type DataMap, toMap } from '../../../sim/scenario/text/document.ts';
+import { readAdminLine } from '../../admin-lines.ts';
 import { loadText } from '../../simulation.ts';
 import { offerRecipe, offerSettings } from '../offered-edits.ts';
 import { noteMissing, preparePair } from '../../real-pair.ts';
@@ -82,6 +85,14 @@ function listTexts(edits: Edits, wanted: string): readonly string[] {
   return listLines(edits).flatMap(({ place, text }) => (place === wanted ? text : []));
 }
 
+/** The brokers only serve version 1 of `rabbitmqadmin`, so a line for version 2 is checked and then respelt. */
+function toServedAdmin(line: string, rabbitmq: string): string {
+  if (!line.startsWith('rabbitmqadmin ') || getVersion(rabbitmq).rabbitmqadmin === 1) return line;
+  const { command, vhost, fields } = readAdminLine(line, 2);
+  const words = Object.entries(fields).map((field) => field.join('='));
+  return formatShellCommand('rabbitmqadmin', '--vhost', vhost, ...command.split(' '), ...words);
+}
+
 /** Follows lines such as `ha-mode: all` and `# remove ha-params`. */
 function editKeys(table: DataMap, lines: readonly string[]): DataMap {
   const kept = Object.entries(table).filter(([key]) => !lines.includes(`# remove ${key}`));
@@ -136,7 +147,8 @@ for (const [release, rabbitmq, own] of [
       durable: true,
       arguments: editKeys({}, listTexts(edits, 'queue')),
     });
-    for (const line of listTexts(edits, 'shell')) await pair.type(/# on (\w+)$/.exec(line)?.[1] ?? 'a', line);
+    for (const line of listTexts(edits, 'shell'))
+      await pair.type(/# on (\w+)$/.exec(line)?.[1] ?? 'a', toServedAdmin(line, rabbitmq));
     for (const [place, route, key] of [
       ['policy', 'policies/v/pair', 'definition'],
       ['parameter', 'parameters/shovel/v/move', 'value'],

@@ -8,7 +8,8 @@ import { loadText } from '../../simulation.ts';
 import { offerRecipe, offerSettings } from '../offered-edits.ts';
 import { listLines } from '../../../sim/output/fix-text/edit-lines.ts';
 
-const load = (text: string) => loadText('a.yaml', `name: a\nrabbitmq: "4.3"\nnodes: [a]\n${text}`)[0]!;
+const load = (text: string, rabbitmq = '4.3') =>
+  loadText('a.yaml', `name: a\nrabbitmq: "${rabbitmq}"\nnodes: [a]\n${text}`)[0]!;
 const print = (edits: Edits): readonly string[] => listLines(edits).map(({ text }) => text);
 
 const DECLARING = `workloads:
@@ -18,12 +19,21 @@ const DECLARING = `workloads:
       declare: { type: quorum, arguments: { x-max-length: 9 } }
       bind: [{ exchange: amq.headers, arguments: { zone: 1 } }]`;
 
-test('4.3 gets the options of rabbitmqadmin v2, with all arguments', () => {
-  expect(print(offerRecipe(load(DECLARING), 'predeclared_queue'))).toEqual([
-    `rabbitmqadmin declare queue --name mail --durable true --type quorum --arguments '{"x-max-length":9}'`,
-    `rabbitmqadmin declare binding --source amq.headers --destination-type queue --destination mail --routing-key '' --arguments '{"zone":1}'`,
-  ]);
+test('3.13 gets the words of rabbitmqadmin v1', () => {
+  expect(print(offerRecipe(load(DECLARING, '3.13'), 'predeclared_queue'))[0]).toBe(
+    `rabbitmqadmin declare queue name=mail durable=true queue_type=quorum 'arguments={"x-max-length":9}'`,
+  );
 });
+
+test.each(['4.0', '4.2', '4.3'])(
+  '%s gets the options of rabbitmqadmin v2, with all arguments',
+  (rabbitmq) => {
+    expect(print(offerRecipe(load(DECLARING, rabbitmq), 'predeclared_queue'))).toEqual([
+      `rabbitmqadmin declare queue --name mail --durable true --type quorum --arguments '{"x-max-length":9}'`,
+      `rabbitmqadmin declare binding --source amq.headers --destination-type queue --destination mail --routing-key '' --arguments '{"zone":1}'`,
+    ]);
+  },
+);
 
 test("a delivery limit reaches a client's own queue by policy, without a migration", () => {
   const scenario = load(DECLARING);
