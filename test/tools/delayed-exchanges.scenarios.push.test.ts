@@ -5,6 +5,7 @@ import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { SurvivalGrid } from '../../sim/commands/survival/grid.ts';
 import { planDelayQueues } from '../../sim/fixes/candidates/delay-queues.ts';
+import { listChanges } from '../../sim/fixes/edits/edit.ts';
 import { reread } from '../../sim/fixes/edits/reread.ts';
 import { loadScenario } from '../../sim/inputs/load.ts';
 import { exportClusterFiles } from '../../sim/tools/conform/export/cluster-files.ts';
@@ -52,7 +53,12 @@ test('an upgrade beyond the plugin names its users, and is rehearsed with delay 
   expect(obstacles.find(({ kind }) => kind === 'delayed_exchange')!.effect).toMatch(
     /no release for RabbitMQ 4\.3.*"planner"/,
   );
-  expect(baseline.topology.exchanges.map(({ type }) => type)).toEqual(['fanout', 'headers']);
+  expect(baseline.topology.exchanges.map(({ type }) => type)).toEqual([
+    'fanout',
+    'fanout',
+    'fanout',
+    'headers',
+  ]);
   expect(strategies[0]!.whyUntried).toBeUndefined();
 });
 
@@ -96,7 +102,9 @@ test.each(['{ x-delay: 9000 }', '[{ x-delay: 9000 }, { x-delay: "4000" }, {}]'])
     ] as const;
     const [written] = loadText(file, scenario.source.text, { overrides });
     expect(simulate(written!).result.work.gone).toBeGreaterThan(0);
-    const { work, by_queue: queues } = simulate(reread(written!, planDelayQueues(written!, 'later'))).result;
+    const { work, by_queue: queues } = simulate(
+      reread(written!, listChanges(planDelayQueues(written!, 'later'))),
+    ).result;
     expect(work).toMatchObject({ gone: 0, processed_once: work.total });
     expect(queues['reminders']!.end_to_end_latency_max).toBeGreaterThanOrEqual(9);
   },

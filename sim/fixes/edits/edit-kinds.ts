@@ -93,8 +93,12 @@ export interface LineSubjects {
   policy: [change: Change, awaitsConversion: boolean];
   clearPolicy: [vhost: string, name: string];
   queueKey: [key: string, value: Data];
-  redeclareExchange: [name: string, type: string];
-  delayExchange: [name: string];
+
+  // The steps of a migration, whose order matters.
+  copyOwnBindings: [client: string, from: string, to: string];
+  movePublisher: [client: string, exchange: string];
+  awaitDelays: [exchange: string, longestMs: number];
+  deleteExchange: [vhost: string, name: string, rabbitmq: string | undefined];
 
   join: [node: string, seed: string];
   growQueue: [queue: NamedQueue, hosts: readonly string[], replicas: number];

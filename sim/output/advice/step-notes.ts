@@ -6,6 +6,7 @@ import { capitalise, quoteFew } from '../../text/phrases.ts';
 import type { Edits } from '../../fixes/edits/edit.ts';
 import { listCosts } from '../fix-text/step-reasons.ts';
 import type { TestedStep } from '../../fixes/found-fix.ts';
+import { describeMigrationOrder } from '../words/migration-order.ts';
 import { joinPresent } from '../words/prose.ts';
 import { nameCase } from './case-names.ts';
 
@@ -34,5 +35,5 @@ export function listStepNotes(steps: readonly TestedStep[], standForMany: boolea
 function describeMigration(queues: readonly string[], edits: Edits, standForMany: boolean): string {
   const isNamed = queues.every((queue) => edits.some(({ entryName }) => entryName === queue));
   const pronoun = queues.length > 1 || standForMany ? 'the queues' : 'the queue';
-  return `Drain, delete and redeclare ${isNamed || standForMany ? pronoun : quoteFew(queues, 'queues')}.`;
+  return `${capitalise(describeMigrationOrder(isNamed || standForMany ? pronoun : quoteFew(queues, 'queues')))}.`;
 }

@@ -25,6 +25,7 @@ import { describeSteps, describeOpen, describeStep } from './steps.ts';
 import { describeCaveats } from './caveats.ts';
 import { wordAdvice, wordChoice } from '../fix-text/worded-advice.ts';
 import { parseOverride } from '../../scenario/settings/overrides.ts';
+import { describeMigrationOrder } from '../words/migration-order.ts';
 
 const COMMAND_CHARACTERS_MAX = 300;
 
@@ -172,7 +173,7 @@ export function listAdviceCaveats(advice: Advice | null): readonly string[] {
     // The notes of steps state their migrations already.
     migrations.length > 0 &&
       steps === undefined &&
-      `On a real broker, drain, delete and redeclare ${nameQueues(migrations)}.`,
+      `On a real broker, ${describeMigrationOrder(nameQueues(migrations))}.`,
     grown.length > 0 &&
       `On a real broker, add replicas to ${nameQueues(grown)} online, with rabbitmq-queues grow.`,
   ].filter((text) => text !== false);

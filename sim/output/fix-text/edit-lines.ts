@@ -7,6 +7,7 @@ import type { Edits } from '../../fixes/edits/edit.ts';
 import type { LineSubjects } from '../../fixes/edits/edit-kinds.ts';
 import type { NamedQueue } from '../../fixes/edits/declarations.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
+import { formatAdminCommand } from './admin-commands.ts';
 import { buildAdviceLines } from './advice-lines.ts';
 import { describeAction } from './action-texts.ts';
 import { formatAdvice } from './setting-texts.ts';
@@ -48,12 +49,19 @@ const LINE_WRITERS: {
   queueKey: (key, value) => [
     { place: 'queue', text: value === UNSET ? `# remove ${key}` : `${key}: ${formatFlowValue(value)}` },
   ],
-  redeclareExchange: (name, type) => [
-    inShell(
-      `# once its messages are delivered, delete "${name}", then declare it as ${type} and bind it again`,
+
+  copyOwnBindings: (client, from, to) =>
+    interruptCommands(`make client "${client}" bind its queue to "${to}" as well as to "${from}"`),
+  movePublisher: (client, exchange) =>
+    interruptCommands(`make client "${client}" publish to exchange "${exchange}"`),
+  awaitDelays: (exchange, longestMs) => [
+    toComment(
+      `wait ${Math.ceil(longestMs / 1_000)} s, the longest delay, with every node running, so that "${exchange}" delivers its last messages`,
     ),
   ],
-  delayExchange: (name) => [{ place: 'clients', text: `publish delayed messages to exchange "${name}"` }],
+  deleteExchange: (vhost, name, rabbitmq) => [
+    inShell(formatAdminCommand('delete', 'exchange', { vhost, name }, rabbitmq)),
+  ],
 
   join: (node, seed) => {
     const join = formatShellCommand('rabbitmqctl', 'join_cluster', toFullNodeName(seed));
@@ -85,6 +93,16 @@ function writeLines<Kind extends keyof LineSubjects>({
 
 function inShell(text: string): AdviceLine {
   return { place: 'shell', text };
+}
+
+/** A line that the shell ignores, whatever names it contains. */
+function toComment(text: string): AdviceLine {
+  return inShell(`# ${text}`.replaceAll(/\s+/g, ' '));
+}
+
+/** A change in a client, and a comment that gives it its place among the commands. */
+function interruptCommands(text: string): AdviceLines {
+  return [{ place: 'clients', text }, toComment(text)];
 }
 
 function writeGrowth({ name, vhost }: NamedQueue, hosts: readonly string[], replicas: number): AdviceLines {

@@ -1,5 +1,6 @@
 /** The steps of a blue-green migration. */
 import { describeRole, isOriginator } from '../../scenario/workload-roles.ts';
+import { listDelayedExchanges } from '../../scenario/delayed-exchanges.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { formatVhostCommand } from '../rules/index.ts';
 import type { BothClusters } from './both-clusters.ts';
@@ -125,15 +126,14 @@ export function planBlueGreenSteps(
       to,
       title: 'Move the consumers to the new cluster',
       on: `clients: ${nameClients(false)}`,
-      ...planCommands(
-        [...toRows(shovels), toWaitRow(PUBLISHERS_MOVE_US - CONSUMERS_MOVE_US)],
-        '',
-        bridge === 'shovels'
+      ...planCommands([...toRows(shovels), toWaitRow(PUBLISHERS_MOVE_US - CONSUMERS_MOVE_US)], '', [
+        "# moved messages arrive from the default exchange, with their queue's name as the routing key",
+        ...(bridge === 'shovels'
           ? []
           : [
               `# federation fetches messages only for consumers${shovels.length > 0 ? ', so other queues and streams need a shovel' : ''}`,
-            ],
-      ),
+            ]),
+      ]),
       why: 'Consumers move first, so that no backlog builds up in the new cluster.',
     },
     {
@@ -161,6 +161,9 @@ export function planBlueGreenSteps(
       title: 'Shut down the old cluster once all its queues are empty',
       on: old,
       commands: [
+        ...(listDelayedExchanges(baseline).length > 0
+          ? ['# no queue shows the messages that the delay plugin holds, so first wait for the longest delay']
+          : []),
         '# check every virtual host that this lists, and continue only when each queue has 0 messages',
         'rabbitmqctl list_vhosts',
         ...formatCommands(checks, old),

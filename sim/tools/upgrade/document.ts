@@ -130,7 +130,7 @@ function describeRehearsal({ plan, trial, trials }: UpgradeAnswer): Blocks {
 
 /** Links to a hazard lead to the first of `all` that has it. */
 function describeObstacle(obstacle: UpgradeObstacle, all: readonly UpgradeObstacle[]): Block {
-  const { weight, remedy, copy, commands = [], place, hazard } = obstacle;
+  const { weight, remedy, copy, procedure = [], commands = [], place, hazard } = obstacle;
   const isFirst = all.find((each) => each.hazard === hazard) === obstacle;
   const where = place === null ? '' : [place.file, place.line, place.column ?? []].flat().join(':');
   return section(
@@ -138,6 +138,7 @@ function describeObstacle(obstacle: UpgradeObstacle, all: readonly UpgradeObstac
     paragraph(toSentence(remedy)),
     code([
       ...(copy === undefined ? [] : [copy.text]),
+      ...procedure.map(({ text }) => text),
       ...commands.map(({ command }) => `rabbitmqctl ${command}`),
     ]),
     paragraph([tint('muted', `${where} ${hazard === undefined ? '' : `(${hazard})`}`.trim())]),

@@ -48,6 +48,8 @@ export function planMigrationSteps(
   const vhosts = new Set(
     cluster.definitions.queues.flatMap(({ shownName, vhost }) => (migrated.has(shownName) ? vhost : [])),
   );
+  const inEachVhost = (command: string, ...words: readonly string[]): readonly string[] =>
+    [...vhosts].map((vhost) => `rabbitmqctl ${formatVhostCommand(command, vhost, ...words)}`);
   const policies = obstacles.filter(({ migrates }) => migrates !== undefined).flatMap(listPolicyLines);
   return [
     {
@@ -55,16 +57,18 @@ export function planMigrationSteps(
       title: `Migrate ${quoteQueues(names)} to ${chooseVerb(names, 'a quorum queue', 'quorum queues')}`,
       on: 'any node, and the clients',
       commands: [
-        '# stop the publishers, and wait until the queue is empty (or shovel its backlog to a temporary queue and back)',
-        ...[...vhosts].map(
-          (vhost) => `rabbitmqctl ${formatVhostCommand('list_queues', vhost, 'name', 'type', 'messages')}`,
-        ),
-        '# delete the queue, then redeclare it as durable with x-queue-type: quorum, and restore its bindings',
+        '# stop the publishers, and any shovel or dead-lettering that feeds the queue',
+        '# wait until the queue has 0 messages, and no delayed message is on its way there',
+        ...inEachVhost('list_queues', 'name', 'type', 'messages'),
+        '# stop the consumers, which could declare it as a classic queue again, and note its bindings',
+        ...inEachVhost('list_bindings'),
+        '# delete the queue: rabbitmqctl delete_queue -p VHOST QUEUE --if-empty',
+        '# redeclare it as durable with x-queue-type: quorum, and restore its bindings',
         ...(policies.length === 0
           ? []
           : ['# a quorum queue ignores a whole policy that has keys of classic queues, so it needs its own']),
         ...policies.map(({ text }) => text),
-        '# update every client that declares the queue, then restart the publishers',
+        '# update every client that declares the queue, then restart the clients',
       ],
       why: 'The type of a queue cannot be changed in place. A quorum queue stays available while one of three nodes restarts, and survives the loss of a disk.',
       trial: [],

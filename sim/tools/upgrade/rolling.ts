@@ -272,7 +272,11 @@ function planRemedies(hop: Hop, subject: UpgradeSubject): readonly PlannedStep[]
       to,
       title: `Resolve the blockers for ${to}`,
       on: 'each node, or the client',
-      commands: found.flatMap((obstacle) => [remarkOn(obstacle), ...formatCommands(listRows(obstacle), '')]),
+      commands: found.flatMap((obstacle) => [
+        remarkOn(obstacle),
+        ...(obstacle.procedure ?? []).map(({ text }) => text),
+        ...formatCommands(listRows(obstacle), ''),
+      ]),
       why: 'Otherwise upgraded nodes would reject these items, or messages would be lost.',
       trial: found.flatMap(listRows),
     },

@@ -8,8 +8,9 @@ import type { UpgradeStep } from '../../../sim/tools/upgrade/steps.ts';
 import { simulate } from '../../simulation.ts';
 
 const SECOND_US = 1_000_000;
-/** Copying definitions, plugins and questions that the simulator does not answer. */
-const NOT_SIMULATED = /^rabbitmq-plugins |^rabbitmqctl (?:(?:ex|im)port_definitions|eval|await_startup)\b/;
+/** Definitions, plugins and questions that the simulator does not answer. */
+const NOT_SIMULATED =
+  /^rabbitmq(?:-plugins|admin) |^rabbitmqctl (?:(?:ex|im)port_definitions|eval|await_startup)\b/;
 /** How long the operator gives a command, in seconds. */
 const PATIENCE: readonly (readonly [RegExp, number])[] = [
   [/ (?:add_user|set_|clear_|list_|check_)/, 0.5],
@@ -52,7 +53,8 @@ export function followPlan(cluster: Scenario, baseline: Scenario, steps: readonl
       if (line === 'rabbitmqctl stop') down.add(on);
     }
   };
-  for (const step of steps) {
+  // The cluster already has its quorum queues. test/fixes/migrations rehearses the way there.
+  for (const step of steps.filter(({ title }) => !/^Migrate .* quorum queue/.test(title))) {
     act(null, Number(/^Wait (\d+) s/.exec(step.title)?.[1] ?? 0));
     // The clients of the scenario move by themselves.
     if (step.title.startsWith('Move the publishers')) nowUs = Math.max(nowUs, 30 * SECOND_US);

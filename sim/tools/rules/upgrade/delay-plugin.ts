@@ -3,6 +3,10 @@ import { brings } from '../../../catalog/versions/changes.ts';
 import { DELAY_PLUGIN, hasDelayPlugin, NATIVE_DELAY } from '../../../catalog/versions/plugins.ts';
 import { compareVersions } from '../../../catalog/versions/versions.ts';
 import { planDelayQueues } from '../../../fixes/candidates/delay-queues.ts';
+import { tryIfValid } from '../../../fixes/edits/change.ts';
+import { listChanges } from '../../../fixes/edits/edit.ts';
+import { reread } from '../../../fixes/edits/reread.ts';
+import { listLines } from '../../../output/fix-text/edit-lines.ts';
 import { formatNounWithNames } from '../../../text/phrases.ts';
 import { listExchangeUsers } from '../../../scenario/delayed-exchanges.ts';
 import { chooseMetadataStore } from '../../../scenario/predictions/metadata-store.ts';
@@ -10,6 +14,12 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { findDelayedExchanges } from '../cluster/delayed-exchanges.ts';
 import type { Hop } from '../cluster/hop.ts';
 import type { CheckOutcome } from './obstacle.ts';
+
+/** This is a comment, because disabling the plugin also deletes the messages of its other exchanges (DM-7). */
+const DISABLE_PLUGIN = {
+  place: 'shell',
+  text: `# once no delayed exchange is left, on each node: rabbitmq-plugins disable ${DELAY_PLUGIN}`,
+} as const;
 
 export function checkDelayPlugin(hop: Hop, cluster: Cluster): CheckOutcome {
   if (!hop.isFirst) return [];
@@ -55,7 +65,11 @@ function requireReplacement(hop: Hop, cluster: Cluster, losesMessages: boolean):
     const effect = losesMessages
       ? `stores delayed messages in Mnesia tables, which the migration to Khepri deletes. ${afterwards}`
       : `needs the delayed message plugin, which ${noRelease}`;
-    const changes = planDelayQueues(scenario, name);
+    const edits = planDelayQueues(scenario, name);
+    const changes = listChanges(edits);
+    // Only a scenario states the delays. Those of other sources are guessed for the rehearsal.
+    const hasCommands = cluster.scenario !== null && tryIfValid(() => reread(scenario, changes)) !== null;
+    const lines = hasCommands ? listLines(edits).filter(({ place }) => place === 'shell') : [];
     return {
       place: location,
       subject: `exchange "${name}"`,
@@ -63,8 +77,8 @@ function requireReplacement(hop: Hop, cluster: Cluster, losesMessages: boolean):
       weight: losesMessages ? 'lost' : 'refused',
       effect: effect + successor,
       remedy:
-        'move its publishers to delay queues (a TTL and a dead-letter exchange), wait until its messages are delivered, delete it, then disable the plugin',
-      copy: { place: 'shell', text: `rabbitmq-plugins disable ${DELAY_PLUGIN}` },
+        'copy its bindings to a new plain exchange, and move its publishers to delay queues that dead-letter there. Once its messages are delivered, recreate it as a plain exchange. Disable the plugin last',
+      procedure: [...lines, DISABLE_PLUGIN],
       hazard: 'U-HAZ-10',
       ...(changes.length > 0 && { changes }),
     };

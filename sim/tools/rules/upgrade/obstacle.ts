@@ -120,6 +120,8 @@ export interface UpgradeObstacle {
   readonly remedy: string;
   /** The line or command of the remedy, to copy; absent if there is none. */
   readonly copy?: AdviceLine;
+  /** The commands and comments that lead to `changes` on a running cluster, in their order. */
+  readonly procedure?: readonly AdviceLine[];
   /** ID of the hazard for `watership explain`; absent if there is none. */
   readonly hazard?: HazardId;
   /** The remedy as commands of `rabbitmqctl`, for people and for the trial. */
@@ -160,7 +162,7 @@ export function toSentence(text: string): string {
 }
 
 export function toObstacleFinding(obstacle: UpgradeObstacle): Finding {
-  const { kind, place, hazard = null, since, remedy, copy, commands = [] } = obstacle;
+  const { kind, place, hazard = null, since, remedy, copy, procedure = [], commands = [] } = obstacle;
   const lines = commands.map(({ command }) => ({ place: 'shell', text: `rabbitmqctl ${command}` }) as const);
   return {
     feature: 'upgrade',
@@ -172,7 +174,7 @@ export function toObstacleFinding(obstacle: UpgradeObstacle): Finding {
     hazard,
     evidence: [`Found by a static check of the upgrade to RabbitMQ ${since}.`],
     // A rehearsal applies all fixes together, so it does not prove any single one.
-    fix: { summary: toSentence(remedy), lines: copy === undefined ? lines : [copy, ...lines], tested: false },
+    fix: { summary: toSentence(remedy), lines: [copy ?? [], procedure, lines].flat(), tested: false },
   };
 }
 
