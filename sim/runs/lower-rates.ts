@@ -15,7 +15,7 @@ interface TrafficChange {
 }
 
 /** Returns the new rate of one instance, given its present rate and the number of instances. */
-type RateChooser = (ratePerSecond: number, count: number) => number;
+export type RateChooser = (ratePerSecond: number, count: number) => number;
 
 /** Of all instances of each publisher. */
 export function listTotalRates({ workloads }: Scenario): readonly number[] {

@@ -4,6 +4,7 @@ import type { Scenario } from '../../scenario/model.ts';
 import { keepOneOfEachClass } from './groups.ts';
 import { isLargeRun } from '../measures/needs-fix.ts';
 import type { TriedRun } from '../trials/trials.ts';
+import { hasReachableLimit } from '../trials/lighter-load.ts';
 import { needsLoad } from './needs-load.ts';
 
 /** The publish rate of the reduced scenario, which is enough to show what a failover does. */
@@ -18,6 +19,6 @@ export function reduceLargeRun(scenario: Scenario, run: TriedRun): Scenario | nu
   return keepOneOfEachClass(
     scenario,
     new Set(damaged),
-    needsLoad(scenario, run) ? Infinity : RATE_PER_SECOND,
+    needsLoad(scenario, run) || hasReachableLimit(scenario) ? Infinity : RATE_PER_SECOND,
   );
 }

@@ -10,13 +10,15 @@ import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 import { countColumns } from '../../analysis/result/scorecard-columns.ts';
 import { selectAdverse } from '../../analysis/problems/problem.ts';
 import { findScenarioObstacle } from '../../engine/run/fast-forward/obstacles.ts';
-import { listTotalRates, lowerRates, slowDown } from '../../runs/lower-rates.ts';
+import { listTotalRates, lowerRates, type RateChooser, slowDown } from '../../runs/lower-rates.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import { listCitedPaths } from '../candidates/causes.ts';
 import { type Change, toRereadOptions, tryIfValid } from '../edits/change.ts';
 import { listNamedQueues } from '../edits/declarations.ts';
 import { isLargeRun } from '../measures/needs-fix.ts';
 import { needsRecovery } from '../recovery/end-state.ts';
 import type { ReductionSavings } from '../trials/reduction-savings.ts';
+import { hasReachableLimit, planLighterLoad } from '../trials/lighter-load.ts';
 import { findWindow, limitToWindow } from '../trials/outage-alone.ts';
 import { type Pausing, performBatch } from '../trials/perform-steps.ts';
 import type { ScenarioRunner, TriedRun } from '../trials/trials.ts';
@@ -40,9 +42,9 @@ export interface ReductionTools {
 
 /** The publish rates to try, in order. Some damage needs messages in flight, so 4 per second is too low. */
 const LOADS = [
-  { ratePerSecond: 4, lower: limitRates },
-  { ratePerSecond: 25, lower: slowDown },
-  { ratePerSecond: Infinity, lower: limitRates },
+  { ratePerSecond: 4, slowsHandlers: false },
+  { ratePerSecond: 25, slowsHandlers: true },
+  { ratePerSecond: Infinity, slowsHandlers: false },
 ];
 /** Above this many events, a reduction may show only part of the problem, because full runs cost too much. */
 const SEARCHABLE_EVENTS_MAX = 600_000;
@@ -109,13 +111,18 @@ function listForms(
   const seconds = window === null ? duration : (window.untilUs - window.fromUs) / SECOND_US;
   // Fast-forward simulates each message that a queue drops, and then costs more than it saves.
   const isLong = seconds >= FAST_FORWARD_SECONDS && messages.expired + messages.dropped_by_limit === 0;
+  // A limit that this run has reached keeps its value, because the search sizes it. A form then has to reach it too.
+  const lowersLimits =
+    hasReachableLimit(base) && !listCitedPaths(run.result).some((path) => /max-?length/i.test(path));
   return LOADS.filter(
     ({ ratePerSecond: rate }) => rate === Infinity || rate <= EVENTS_SHARE_MAX * fastest,
-  ).flatMap(({ ratePerSecond: rate, lower }) => {
+  ).flatMap(({ ratePerSecond: rate, slowsHandlers }) => {
+    const lighter = lowerLoad(base, rate, slowsHandlers, lowersLimits);
+    if (lighter === null) return [];
     const computes = mayCompute && (rate === Infinity ? isBusy : isLong);
     const changes = [
       ...(window === null ? [] : limitToWindow(base, window)),
-      ...lower(base, rate),
+      ...lighter,
       ...(computes ? [{ path: 'fast_forward', value: true }] : []),
     ];
     const scenario = tryIfValid(() => runner.read(toRereadOptions(base, changes))[0]!);
@@ -137,9 +144,19 @@ function listForms(
   });
 }
 
-/** Caps the rate of each publisher. Handlers keep their speed, so consumers are less busy. */
-function limitRates(scenario: Scenario, ratePerSecondMax: number): readonly Change[] {
-  return lowerRates(scenario, (_, count) => ratePerSecondMax / count);
+/** Caps the rate of each publisher. Null if that would keep a longer fault from filling a queue to its limit. */
+function lowerLoad(
+  scenario: Scenario,
+  ratePerSecondMax: number,
+  slowsHandlers: boolean,
+  lowersLimits: boolean,
+): readonly Change[] | null {
+  if (ratePerSecondMax === Infinity) return [];
+  if (slowsHandlers) return lowersLimits ? null : slowDown(scenario, ratePerSecondMax);
+  const choose: RateChooser = (_, count) => ratePerSecondMax / count;
+  if (!lowersLimits) return lowerRates(scenario, choose);
+  const { rates, lowerLimits, share } = planLighterLoad(scenario, choose);
+  return share > EVENTS_SHARE_MAX ? null : [...rates, ...lowerLimits(scenario)];
 }
 
 /** True if the reduced run has the main problem and each further failure that scales to a message, caused alike. */

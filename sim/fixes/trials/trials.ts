@@ -6,7 +6,7 @@
 import { hasReachedLimit } from '../../analysis/result/check-verdict.ts';
 import { missesFault } from '../../analysis/result/skipped-steps.ts';
 import { LIMIT_SHARE } from '../../engine/run/experiment.ts';
-import { RATE_PER_SECOND_MIN, lowerRates } from '../../runs/lower-rates.ts';
+import { RATE_PER_SECOND_MIN } from '../../runs/lower-rates.ts';
 import { hashText } from '../../kernel/digest.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -20,6 +20,7 @@ import {
 } from '../edits/change.ts';
 import { type Edits, listChanges } from '../edits/edit.ts';
 import type { Representatives } from '../edits/representatives.ts';
+import { type LighterLoad, planLighterLoad } from './lighter-load.ts';
 import type { AnalysedRun } from '../../engine/scenario-run.ts';
 import type { AnalysedRounds } from '../../runs/analysed-rounds.ts';
 
@@ -121,6 +122,8 @@ export interface TrialCase {
   readonly stage?: (scenario: Scenario) => Scenario | null;
   /** True if `changes` make the traffic light. Unlike a staged run, such a run has a command. */
   readonly isLight?: boolean;
+  /** With `isLight`: the length limits that go with the lower rates. */
+  readonly lowerLimits?: LighterLoad['lowerLimits'];
   /** With `isLight`: the same case at the user's traffic. */
   readonly full?: TrialCase;
 }
@@ -238,8 +241,14 @@ export class Trials {
 
   /** The same seed and fault with light traffic. */
   lighten({ seed, changes }: TrialCase): TrialCase {
-    const lighter = lowerRates(this.scenario, () => RATE_PER_SECOND_MIN);
-    return { seed, changes: [...changes, ...lighter], isLight: lighter.length > 0, full: { seed, changes } };
+    const { rates, lowerLimits } = planLighterLoad(this.scenario, () => RATE_PER_SECOND_MIN);
+    return {
+      seed,
+      changes: [...changes, ...rates],
+      isLight: rates.length > 0,
+      lowerLimits,
+      full: { seed, changes },
+    };
   }
 
   /**
@@ -252,7 +261,8 @@ export class Trials {
     const key = identify(changes);
     if (trialsOfCase.has(key)) return trialsOfCase.get(key)!;
     if (!fitsCase(edits, each)) return null;
-    const { changes: variation } = each;
+    const fixed = each.lowerLimits && this.apply(changes);
+    const variation = fixed ? [...each.changes, ...each.lowerLimits(fixed)] : each.changes;
     const varied = this.apply([...changes, ...variation]);
     const scenario = varied && each.stage ? each.stage(varied) : varied;
     const isAffordable = isCheap(each)
