@@ -1,4 +1,5 @@
 /** Declares the options of the search for a fix. */
+import type { CriticalRisks } from '../runs/setup-risks.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { AdviceOptions } from './advice/advice-options.ts';
 import type { MadeTrials } from './trials/trials.ts';
@@ -22,5 +23,5 @@ export interface FixSearchOptions extends AdviceOptions {
   /** For Watership's own cache. The search adds its runs. */
   readonly madeTrials?: MadeTrials | undefined;
   /** For Watership's own features: the rules of `audit`, so that no fix brings a new finding. */
-  readonly listFindings?: ((scenario: Scenario) => ReadonlyMap<string, string>) | undefined;
+  readonly listFindings?: ((scenario: Scenario) => CriticalRisks) | undefined;
 }

@@ -49,10 +49,13 @@ export interface SetupRisks {
 
 export type RiskFinder = (scenario: Scenario) => SetupRisks;
 
-/** What a fix must not bring: titles by kind. */
-export function selectCritical({ risks }: SetupRisks): ReadonlyMap<string, string> {
-  return new Map(
-    risks.filter(({ severity }) => severity === 'critical').map(({ kind, title }) => [kind, title]),
+/** The critical risks of a setup, by kind. A fix must not bring a new one. */
+export type CriticalRisks = ReadonlyMap<string, readonly Pick<SetupRisk, 'title' | 'queues'>[]>;
+
+export function selectCritical({ risks }: SetupRisks): CriticalRisks {
+  return groupBy(
+    risks.filter(({ severity }) => severity === 'critical'),
+    ({ kind }) => kind,
   );
 }
 

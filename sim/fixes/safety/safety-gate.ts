@@ -1,5 +1,6 @@
 /** Refuses changes that make the cluster less safe. */
 import type { AnalysedResult } from '../../analysis/result/result.ts';
+import type { CriticalRisks } from '../../runs/setup-risks.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { ObservedQueue } from '../../world/records/observation.ts';
 import { listNeighbours } from '../candidates/candidates.ts';
@@ -9,6 +10,7 @@ import { hasLostRace } from '../measures/lost-race.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { isMirroringKey, listClassicKeys } from '../edits/policies.ts';
 import type { Steps, Trials, TriedRun } from '../trials/trials.ts';
+import { listNewRisks } from './new-risks.ts';
 import { type FixObjection, makeObjection } from './objections.ts';
 
 /** A fix may lower the number of replicas, but not to fewer than this. */
@@ -22,11 +24,11 @@ const REPLICA_KEYS = [
 ];
 
 export class SafetyGate {
-  private ownFindings: ReadonlyMap<string, string> | undefined;
+  private ownFindings: CriticalRisks | undefined;
 
   constructor(
     private readonly trials: Trials,
-    private readonly listFindings?: (scenario: Scenario) => ReadonlyMap<string, string>,
+    private readonly listFindings?: (scenario: Scenario) => CriticalRisks,
   ) {}
 
   /**
@@ -87,8 +89,8 @@ export class SafetyGate {
     const { listFindings } = this;
     if (listFindings === undefined) return null;
     return tryIfValid(() => {
-      const originalFindings = (this.ownFindings ??= listFindings(this.trials.scenario));
-      return [...listFindings(fixed)].flatMap(([key, title]) => (originalFindings.has(key) ? [] : title));
+      const { scenario } = this.trials;
+      return listNewRisks(scenario, (this.ownFindings ??= listFindings(scenario)), listFindings(fixed));
     });
   }
 }

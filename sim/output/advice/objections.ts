@@ -4,7 +4,7 @@ import type { FoundAdvice } from '../../fixes/found-fix.ts';
 import type { ObjectionSubjects } from '../../fixes/safety/objections.ts';
 import type { UnconvertibleQueues } from '../../fixes/candidates/to-quorum.ts';
 import { createDescriber } from '../words/statement-texts.ts';
-import { formatLabel } from '../fix-text/instructions.ts';
+import { formatNamedLabel } from '../fix-text/instructions.ts';
 
 /** A predicate: `leaves "orders" with fewer replicas`. */
 export const describeObjection = createDescriber<ObjectionSubjects>({
@@ -22,7 +22,7 @@ export const describeObjection = createDescriber<ObjectionSubjects>({
 
 export function describeRefused({ refused }: FoundAdvice): readonly string[] {
   return refused
-    ? [`A tested change (${formatLabel(refused.edits)}) ${describeObjection(refused.objection)}.`]
+    ? [`A tested change (${formatNamedLabel(refused.edits)}) ${describeObjection(refused.objection)}.`]
     : [];
 }
 

@@ -30,6 +30,13 @@ export function formatLabel(edits: Edits): string {
     .join(', ');
 }
 
+/** The same, with what each edit applies to: `auto_delete: false for "news", pause_minority`. */
+export function formatNamedLabel(edits: Edits): string {
+  return groupAlike(edits.map(wordEdit))
+    .map((group) => group[0]!.label + (group[0]!.entryName === '' ? '' : ` for ${nameEntries(group)}`))
+    .join(', ');
+}
+
 /** Groups the edits that have the same instruction, so that it is stated once. */
 function groupAlike(edits: WordedEdits): readonly WordedEdits[] {
   return [...groupBy(edits, ({ instruction }) => instruction).values()];
