@@ -85,9 +85,10 @@ const standardSetup = {
     text: 'a shorter heartbeat timeout',
     settings: { heartbeat: 'any' },
     causes: ['proxy_timed_out'],
-    signs: ['silent_peer'],
+    signs: ['silent_peer', 'deliveries_held'],
     comesWith: ['send_again', 'track_offset', 'reopen_stream_channel'],
-    precedes: ['longer_idle_timeout'],
+    // A lower prefetch would only leave fewer messages with a dead consumer, for just as long.
+    precedes: ['longer_idle_timeout', 'fair_dispatch', 'keep_up'],
     isAloneWithoutFailover: true,
   },
   // A reader that arrives during an election finds no running replica, and the broker closes its channel.
@@ -429,12 +430,18 @@ const ownPreventions = {
     text: 'links with enough bandwidth for the traffic',
     settings: { bandwidth: 'higher' },
     outcomes: ['late'],
-    comesFirst: true,
+    speedsUpConsumers: true,
   },
   frequent_polls: {
     text: 'a shorter pause between polls',
     settings: { poll: 'lower' },
     outcomes: ['waited'],
+  },
+  subscribe_instead: {
+    text: 'a subscription instead of polling',
+    recipes: ['subscription'],
+    outcomes: ['waited', 'growing'],
+    speedsUpConsumers: true,
   },
   consumer: { text: 'a consumer for every queue', recipes: ['consumer'] },
   consume_again: {

@@ -14,7 +14,7 @@ function listBrokerSettings(purpose: SettingPurpose): readonly string[] {
 /** By the end of their paths. `max-length` also stands for the argument `x-max-length`. */
 const SETTINGS: Readonly<Record<SettingPurpose, readonly string[]>> = {
   delay: ['retry.delay', 'retry.max_delay', 'delayed-retry-min', 'delayed-retry-max'],
-  TTL: ['message-ttl', 'expiration', 'max-age', 'messageTtl'],
+  TTL: ['message-ttl', 'expiration', 'max-age'],
   expiry: ['expires'],
   timeout: ['rpc.timeout'],
   routing: [
@@ -27,7 +27,6 @@ const SETTINGS: Readonly<Record<SettingPurpose, readonly string[]>> = {
   limit: [
     'max-length',
     'max-length-bytes',
-    'maxLength',
     'overflow',
     'delivery-limit',
     'src-delete-after',

@@ -117,23 +117,27 @@ function moveToOtherZone({ chaos, nodes }: Scenario, { zone: own }: Workload): I
 }
 
 /**
- * Connects the new instance to a node of the majority. Undefined unless a partition leaves the consumer's node in a
- * minority, where it still answers heartbeats, so that the consumer stays.
+ * Connects the new instance to a node of the majority, or leaves that to the consumer's load balancer. Undefined unless
+ * a partition can leave the consumer's node in a minority, where it still answers heartbeats and health checks.
  */
 function moveToOtherNode(
-  { chaos, nodes }: Scenario,
+  { chaos, nodes, proxies }: Scenario,
   workload: Workload,
   row: DataMap,
 ): InstancePlace | undefined {
-  const connectedNode = nodes.find(({ name }) => name === workload.via[0]?.name);
-  const peers = nodes.filter(({ cluster }) => cluster === connectedNode?.cluster).map(({ name }) => name);
+  const address = workload.via[0]!.name;
+  const proxy = proxies.find(({ name }) => name === address);
+  const reached = proxy?.servers ?? [address];
+  const { cluster } = nodes.find(({ name }) => reached.includes(name)) ?? {};
+  const peers = nodes.filter((node) => node.cluster === cluster).map(({ name }) => name);
   const isolated = chaos
     .flatMap(({ action }) => (action.verb === 'partition' ? action.groups : []))
     .filter((group) => 2 * group.filter((name) => peers.includes(name)).length < peers.length)
     .flat();
   const others = peers.filter((name) => !isolated.includes(name));
-  if (connectedNode === undefined || !isolated.includes(connectedNode.name) || others.length === 0)
-    return undefined;
+  if (!reached.some((name) => isolated.includes(name)) || others.length === 0) return undefined;
+  if (proxy !== undefined)
+    return proxy.balance === 'first' ? undefined : { where: { proxy: proxy.name }, keys: {} };
   const via = [...others, ...peers.filter((name) => isolated.includes(name))];
   return { where: { node: others[0]! }, keys: { [workload.kind]: { ...toMap(row[workload.kind]), via } } };
 }

@@ -130,7 +130,7 @@ export function realisePreventions(
 /**
  * Builds candidates for the settings that the causal chain cites, even if no hazard names the practice that repairs
  * them. A number is skipped unless it is zero or out of range, because a chain cites every timer that ran, however
- * sound its value.
+ * sound its value. `../search/offers.ts` tries those last.
  */
 function repairCitedSettings(
   settingEdits: readonly Edits[],
@@ -138,11 +138,18 @@ function repairCitedSettings(
 ): readonly Edits[] {
   const fixesBadValue = ({ isCited, direction, replacesZero, entersRange }: Edit): boolean =>
     isCited === true && (direction === undefined || replacesZero === true || entersRange === true);
+  return listRepairs(settingEdits).filter(
+    ([edit]) => fixesBadValue(edit!) && !wantedPractices.includes(edit!.practice!),
+  );
+}
+
+/** Selects the edits that the catalog names as the repair of their setting, and gives each that practice. */
+export function listRepairs(settingEdits: readonly Edits[]): readonly Edits[] {
   return Object.entries<Repair>(repairs).flatMap(([key, repair]) => {
-    const practice = practiceNames.find((name) => name === repair && !wantedPractices.includes(name));
+    const practice = practiceNames.find((name) => name === repair);
     if (practice === undefined) return [];
     return selectSettingEdits(practice, settingEdits)
-      .filter(([edit]) => fixesBadValue(edit!) && setsWantedValue(edit!, key.replace(/^x-/, ''), 'any'))
+      .filter(([edit]) => setsWantedValue(edit!, key.replace(/^x-/, ''), 'any'))
       .map((edits) => edits.map((edit) => ({ ...edit, practice })));
   });
 }
@@ -179,7 +186,7 @@ function setsWantedValue(
   wanted: WantedValue,
 ): boolean {
   // A key of a client framework matches by name alone, because each framework has its own values.
-  if (standsFor !== undefined) return standsFor.includes(name);
+  if (standsFor !== undefined) return standsFor.some((key) => endsInSetting(key, name));
   if (!endsInSetting(target, name)) return false;
   if (typeof wanted === 'object') return changes[0]?.value === wanted.is;
   return wanted === 'any' || (direction ?? wanted) === wanted;

@@ -13,7 +13,8 @@ import { declaresLastingQueue, isSubscriber } from '../../scenario/workload-role
 import { toResourceName } from '../../world/records/resource-name.ts';
 import { listShortages } from '../trials/affected.ts';
 import type { Change } from '../edits/change.ts';
-import { createEdit, type Edit, type Edits } from '../edits/edit.ts';
+import { createEdit, type Edit, type Edits, sets } from '../edits/edit.ts';
+import { DECLARED_TYPE } from '../../scenario/frameworks/framework.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { changeExchangePolicy, changePolicy, type EditChange, locate } from '../edits/policies.ts';
 import { changeArguments, listNamedQueues, type NamedQueue } from '../edits/declarations.ts';
@@ -25,6 +26,7 @@ import { mustStayClassic, QUEUE_TYPE_KEYS } from './to-quorum.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { liftDeliveryLimits, replicateUpstreamQueues } from './link-recipes.ts';
 import { addSecondInstances, staggerDeployments } from './instances.ts';
+import { subscribePollers } from './subscriptions.ts';
 import { listNameRepairs } from './nearest-names.ts';
 import { listPatchUpgrades, listUpgrades } from './upgrade-edits.ts';
 import { lacks, QUORUM_QUEUES } from '../../catalog/versions/old-releases/additions.ts';
@@ -79,7 +81,10 @@ function addMirrors(ingredients: Ingredients): Edits {
 
 export function pickQuorum(ingredients: Ingredients): Edits {
   if (lacks(ingredients.scenario.rabbitmq, QUORUM_QUEUES)) return addMirrors(ingredients);
-  return pick(ingredients, ...QUEUE_TYPE_KEYS).filter(({ changes }) => changes[0]?.value === 'quorum');
+  return [
+    ...pick(ingredients, ...QUEUE_TYPE_KEYS).filter(({ changes }) => changes[0]?.value === 'quorum'),
+    ...ingredients.edits.filter((edit) => sets(edit, DECLARED_TYPE)),
+  ];
 }
 
 function listQueues({ scenario, affected }: Ingredients): readonly NamedQueue[] {
@@ -505,6 +510,7 @@ const RECIPES: Readonly<Record<RecipeName, FixRecipe>> = {
   nearest_name: ({ scenario }) => listNameRepairs(scenario).map((edit) => [edit]),
   rolling_deployment: ({ scenario }) => [staggerDeployments(scenario)],
   second_instance: ({ scenario, run }) => [addSecondInstances(scenario, run.result)],
+  subscription: ({ scenario, affected }) => [subscribePollers(scenario, affected)],
   replicas: addReplicas,
   three_nodes: addNodes,
   upgrade,

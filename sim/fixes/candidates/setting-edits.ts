@@ -15,6 +15,7 @@ import type { Scenario } from '../../scenario/model.ts';
 import type { Change } from '../edits/change.ts';
 import { completeArgument, listNamedQueues } from '../edits/declarations.ts';
 import { type Edit, listChanges } from '../edits/edit.ts';
+import { repeatAcrossFrameworks } from '../edits/framework-declarations.ts';
 import { GROUP_SIZE, planGrowth } from './replica-count.ts';
 import { listSites, type SettingSite } from '../edits/sites.ts';
 import { completeConversion, isTypeWithheld, QUEUE_TYPE_KEYS } from './to-quorum.ts';
@@ -217,7 +218,7 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
     drawback: hasDrawback(site, value) ? makeDrawback('setting', site, value) : undefined,
   };
   if (QUEUE_TYPE_KEYS.includes(context.key)) return completeConversion(site, edit);
-  const completed = completeArgument(site, edit);
+  const completed = repeatAcrossFrameworks(site, completeArgument(site, edit));
   const grows = context.key === GROUP_SIZE && Number(value) > Number(context.value);
   const queues = grows
     ? listNamedQueues(context.scenario).filter(({ name }) => name === completed.entryName)

@@ -61,9 +61,11 @@ export function listMissingParts(scenario: Scenario, run: TriedRun): MissingPart
   const nodes = length < 3 || splitsEvenly(scenario) ? [growCluster(scenario, 3, quorum) ?? pods].flat() : [];
   const hasMajority = length >= MAJORITY_NODES || nodes.length > 0;
   const conversions = hasMajority ? quorum : [];
+  const isNode = (address: { readonly name: string }): boolean =>
+    scenario.nodes.some(({ name }) => name === address.name);
   // A client that lists most nodes needs no more addresses, because one of them is in any majority.
   const connected = new Set(
-    scenario.workloads.flatMap(({ name, via }) => (2 * via.length > length ? name : [])),
+    scenario.workloads.flatMap(({ name, via }) => (2 * via.filter(isNode).length > length ? name : [])),
   );
   const hasUnsafeStrategy = length > 1 && needsStrategy(scenario, conversions, idle);
   const special: Partial<MissingParts> = {

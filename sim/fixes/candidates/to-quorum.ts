@@ -2,6 +2,8 @@
 import { getVersion } from '../../catalog/versions/versions.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
+import { DECLARED_TYPE } from '../../scenario/frameworks/framework.ts';
+import { describeRole, listOwnObjects } from '../../scenario/workload-roles.ts';
 import type { Policy, Scenario } from '../../scenario/model.ts';
 import { findQuorumObstacle, listRefusedArguments } from '../../scenario/predictions/quorum-conversion.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
@@ -49,9 +51,31 @@ function isClassic({ fields }: WrittenDeclaration): boolean {
 
 /** True if no type edit is offered: the queue cannot be converted, or the edit of `queues` covers it. */
 export function isTypeWithheld(site: SettingSite): boolean {
+  if (site.setting.standsFor?.includes(DECLARED_TYPE)) return !mayFrameworkConvert(site);
   const isOfClient = site.path.startsWith('workloads.');
   return findGroup(site).some(
     (each) => findObstacle(each) !== null || (isOfClient && each.isListed && isClassic(each)),
+  );
+}
+
+/** True if the client declares classic queues that `queues` lacks, and that can be converted as they are. */
+function mayFrameworkConvert(site: SettingSite): boolean {
+  const { scenario } = site.context;
+  const workload = scenario.workloads.find(({ name }) => name === site.entryName);
+  if (workload === undefined) return false;
+  const { consumes, publishes } = describeRole(workload);
+  const names = [...consumes, ...(publishes?.routingKeys ?? [])];
+  const declared = listOwnObjects(workload).queues.filter(({ queue }) => names.includes(queue));
+  return (
+    declared.length > 0 &&
+    declared.every(
+      (each) =>
+        each.durable &&
+        (each.arguments['x-queue-type'] ?? 'classic') === 'classic' &&
+        findQuorumObstacle(each) === null &&
+        listRefusedArguments(each.arguments, getVersion(scenario.rabbitmq)).length === 0 &&
+        !scenario.topology.queues.some(({ name }) => name === each.queue),
+    )
   );
 }
 

@@ -2,7 +2,7 @@
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import { DEFAULT_VHOST, toResourceName } from '../../world/records/resource-name.ts';
 import { createHostClusterLookup } from '../../scenario/declared.ts';
-import type { Queue, Scenario } from '../../scenario/model.ts';
+import type { Queue, Scenario, Workload } from '../../scenario/model.ts';
 import { type Data, type DataMap, isDataMap, toList, toMap } from '../../scenario/text/document.ts';
 import { listClientSpecs } from '../../scenario/workload-clients.ts';
 import { listOwnObjects } from '../../scenario/workload-roles.ts';
@@ -28,8 +28,16 @@ export function toQueueId({ cluster = '', vhost, name }: Omit<NamedQueue, 'argum
 
 /** Each queue once, whether the scenario lists it, or a client or its framework declares it. */
 export function listNamedQueues(scenario: Scenario): readonly NamedQueue[] {
+  const byId = new Map<string, NamedQueue>();
+  for (const queue of [...scenario.topology.queues, ...listOwnQueues(scenario, scenario.workloads)])
+    getOrInsert(byId, toQueueId(queue), () => queue);
+  return [...byId.values()];
+}
+
+/** The queues that these workloads declare, apart from exclusive ones. */
+export function listOwnQueues(scenario: Scenario, workloads: readonly Workload[]): readonly NamedQueue[] {
   const findCluster = createHostClusterLookup(scenario);
-  const ofClients = scenario.workloads.flatMap(listClientSpecs).flatMap((spec) => {
+  return workloads.flatMap(listClientSpecs).flatMap((spec) => {
     const cluster = findCluster(spec.via[0]!.name);
     return listOwnObjects(spec)
       .queues.filter(({ exclusive }) => !exclusive)
@@ -40,10 +48,6 @@ export function listNamedQueues(scenario: Scenario): readonly NamedQueue[] {
         ...(cluster !== '' && { cluster }),
       }));
   });
-  const byId = new Map<string, NamedQueue>();
-  for (const queue of [...scenario.topology.queues, ...ofClients])
-    getOrInsert(byId, toQueueId(queue), () => queue);
-  return [...byId.values()];
 }
 
 const knownGroups = new WeakMap<Scenario, ReadonlyMap<string, readonly WrittenDeclaration[]>>();

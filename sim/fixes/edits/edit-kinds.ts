@@ -34,7 +34,8 @@ export interface ActionSubjects {
 
   // Clients.
   consumer: [];
-  secondInstance: [place: { readonly zone: string } | { readonly node: string }];
+  secondInstance: [place: { readonly zone: string } | { readonly node: string } | { readonly proxy: string }];
+  subscription: [];
   rollingDeployment: [isInBatches: boolean];
   routingKey: [key: string];
   noConfirmTimeout: [];

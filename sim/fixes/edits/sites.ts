@@ -127,12 +127,17 @@ function* visitTable(keys: SettingsByKey, place: SiteLocation): Generator<Settin
   const readEffective = (key: string): Data | undefined => {
     const keyDeclaration = keys[key];
     return (
-      readField(table, key) ?? (keyDeclaration?.owner === 'nobody' ? undefined : keyDeclaration?.default)
+      readDotted(table, key) ?? (keyDeclaration?.owner === 'nobody' ? undefined : keyDeclaration?.default)
     );
   };
   for (const [key, setting] of Object.entries(keys)) {
     if (setting.owner === 'nobody') continue;
-    const inner = { ...enter(place, key), readEffective };
+    const entered = enter(place, key);
+    const inner = {
+      ...entered,
+      context: { ...entered.context, value: readDotted(table, key) },
+      readEffective,
+    };
     const isFlag = typeof readEffective(key) === 'boolean';
     yield {
       ...inner,
@@ -142,6 +147,15 @@ function* visitTable(keys: SettingsByKey, place: SiteLocation): Generator<Settin
       defaultValue: setting.default,
     };
   }
+}
+
+/** Reads a key with dots, any part of which the table may have as a nested map. */
+function readDotted(table: DataMap, key: string): Data | undefined {
+  if (Object.hasOwn(table, key) || !key.includes('.')) return readField(table, key);
+  return Object.entries(table)
+    .filter(([outer]) => key.startsWith(`${outer}.`))
+    .map(([outer, inner]) => readDotted(toMap(inner), key.slice(outer.length + 1)))
+    .find((value) => value !== undefined);
 }
 
 function* visitMap(

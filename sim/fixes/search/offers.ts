@@ -9,10 +9,12 @@ import { type SummedKind, failureKinds, findSummedKind } from '../../analysis/re
 import { divideWaitCauses } from '../../analysis/result/wait-cause.ts';
 import { listCauses, selectColumn } from '../../analysis/problems/problem.ts';
 import { listFaults } from '../../runs/fault-lengths.ts';
+import { DECLARED_TYPE } from '../../scenario/frameworks/framework.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listCandidates } from '../candidates/candidates.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { listLaterFeatures } from '../candidates/later-features.ts';
+import { listRepairs } from '../candidates/own-preventions.ts';
 import { limitPrefetch, listGreedyConsumers } from '../candidates/prefetch-limits.ts';
 import { STRATEGY_KEY } from '../candidates/recipes.ts';
 import { listEdits } from '../candidates/setting-edits.ts';
@@ -67,7 +69,7 @@ export function listOffers(searcher: FixSearcher, trial: Trial, limit: ProblemLi
     return move.length === 0 ? [] : [{ kind: 'fallback', move }];
   }
   const problem = { ...limit, kind: findBrokenKind(limit.kind, trial.run) };
-  const { scenario, called, admit } = listCalledMoves(searcher, trial, problem.kind);
+  const { scenario, called, uncalled, admit } = listCalledMoves(searcher, trial, problem.kind);
   const changes = called.filter((move) => findIntent(move) === undefined);
   const own = sortOwn(
     limitAlternatives(admit(changes.filter((move) => !isStandard(searcher, move)))),
@@ -89,8 +91,8 @@ export function listOffers(searcher: FixSearcher, trial: Trial, limit: ProblemLi
     );
   const missing = standard.flat().map(getPractice);
   const postponed = missing.flatMap(({ precedes = [] }) => precedes);
-  // Faster consumers do not shorten a wait for a queue that is down. Against failed messages, they may be the smaller
-  // fix.
+  // Faster consumers or links do not shorten a wait for a queue that is down. Against failed messages, they may be the
+  // smaller fix.
   const waitsForQueue =
     !failureKinds.includes(problem.kind) && missing.some((each) => each.keepsQueueAvailable);
   const isFallback = (edit: Edit): boolean =>
@@ -110,6 +112,9 @@ export function listOffers(searcher: FixSearcher, trial: Trial, limit: ProblemLi
     ...(problem.kind === 'lost'
       ? admit(changes.filter(([edit]) => getPractice(edit!).isFallbackAgainstLoss))
       : []),
+    ...limitAlternatives(uncalled).filter(
+      ([edit]) => !standard.flat().some(({ target }) => target === edit!.target),
+    ),
     ...(allowsRedesign
       ? [...standard, ...own, ...listLaterFeatures(searcher.trials)].filter(isRedesign)
       : []),
@@ -185,19 +190,33 @@ function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, 
     ...others.filter(([edit]) => edit!.key !== STRATEGY_KEY),
   ].filter((move) => move.length > 0 && isAdvisable(move[0]!));
   const called = [...groupBy(all, identifyEdits).values()].map(([first]) => first!);
-  // A delivery limit does not count as a choice here, because it only ends the attempts of a failing handler.
-  const hasChoice = called.some(
-    (move) => findIntent(move) !== undefined && !endsInSetting(move[0]!.target, 'delivery-limit'),
-  );
+  // A cited timer with a sound value is no mistake, but its recommended value may still shorten a wait.
+  const uncalled = ['wait', 'late', 'expectations'].includes(kind)
+    ? listRepairs(
+        own.cited.filter(([edit]) => !isAdvisable(edit!) && !edit!.isScaled && edit!.direction === 'lower'),
+      ).filter(([edit]) => !called.some(([other]) => other!.target === edit!.target))
+    : [];
+  const hasChoice = called.some((move) => findIntent(move) !== undefined && !onlyEndsAttempts(move[0]!));
   const context = { scenario, asWritten: trials.scenario, taken, run, kind, hasChoice };
   const admit = (moves: Plan): Plan =>
     moves.map((move) => admitMove(move, context)).filter(({ length }) => length > 0);
-  return { scenario, called, admit };
+  return { scenario, called, uncalled, admit };
+}
+
+/**
+ * True for a delivery limit, and for the defaults of retries. They only end the attempts of a failing handler, so they
+ * do not keep a dead-letter queue out of the patch.
+ */
+function onlyEndsAttempts({ target, standsFor = [target], isWritten }: Edit): boolean {
+  return standsFor.some(
+    (key) => endsInSetting(key, 'delivery-limit') || (!isWritten && /\bretry\./.test(key)),
+  );
 }
 
 /** True for a practice, for the usual value of a written mistake, and for a size that a run can measure. */
 export function isAdvisable(edit: Edit): boolean {
   if (sets(edit, 'watchdog') && !isOfPublisher(edit)) return false;
+  if (sets(edit, DECLARED_TYPE)) return edit.practice !== undefined;
   const isSize =
     edit.purpose !== undefined || isDeadline([edit.target, ...(edit.standsFor ?? [])]) || edit.isStopgap;
   if (edit.isScaled && !edit.entersRange) return isSize === true || edit.practice !== undefined;

@@ -72,6 +72,12 @@ export function readSigns(
         (is('lost') && groups.some(({ confirmed }) => confirmed))),
     client_stalled: isWaitCause,
     silent_peer: isWaitCause && isSilent,
+    deliveries_held:
+      isSilent &&
+      is('late') &&
+      listOpenProblems(result, 'late').some(({ causes }) =>
+        causes.some((cause) => cause.kind === 'found_heldDeliveries'),
+      ),
     publish_failed: is('lost', 'unconfirmed', 'refused')
       ? listPublishers(
           ({ confirmed, reason, messages, delivered = 0 }) =>

@@ -89,9 +89,18 @@ const ACTION_TEXTS: {
     instruction: 'give {name} a consumer (or delete the queue if nobody needs it)',
   }),
   secondInstance: (place) => {
+    if ('proxy' in place)
+      return {
+        label: 'a second instance',
+        instruction: `run another instance of {name}, which "${place.proxy}" sends to another node`,
+      };
     const where = 'zone' in place ? `in zone ${place.zone}` : `on ${place.node}`;
     return { label: `an instance ${where}`, instruction: `run another instance of {name} ${where}` };
   },
+  subscription: () => ({
+    label: 'a subscription',
+    instruction: 'let {name} subscribe with basic.consume instead of polling',
+  }),
   rollingDeployment: (isInBatches) => ({
     label: 'a rolling deployment',
     instruction: `deploy {name} ${isInBatches ? 'a quarter of its instances' : 'one instance'} at a time`,

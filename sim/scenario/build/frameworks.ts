@@ -8,6 +8,7 @@ import {
   type FrameworkClient,
   type FrameworkName,
   frameworkNames,
+  listArgumentKeys,
 } from '../frameworks/frameworks.ts';
 import { findMisspeltKey, findUnmodelled, type WrittenSetting } from '../frameworks/written-settings.ts';
 import { toShapeProblems } from '../checks/shape.ts';
@@ -61,9 +62,10 @@ function checkValue(at: Checker, type: z.ZodType, value: WrittenSetting['value']
 
 /** What every client of a framework has. `given` is the client's map, whose general keys take precedence. */
 export function describeUse(
-  { framework, written, irrelevant = [] }: ConfiguredFramework,
+  configured: ConfiguredFramework,
   given: WrittenFrameworkClient,
 ): Pick<ProcessOptions, 'citedAs' | 'restartUs'> & { readonly framework: FrameworkUse } {
+  const { framework, written, irrelevant = [] } = configured;
   const citedAs: Record<string, Record<string, string>> = {};
   const general: Readonly<Record<string, unknown>> = { ...given, client: undefined };
   for (const [key, { decides = [], default: usual }] of Object.entries(framework.keys)) {
@@ -75,6 +77,10 @@ export function describeUse(
     for (const part of decides.filter((each) => general[each.split('.')[0]!] === undefined))
       citedAs[part] = own === undefined ? { ...citedAs[part], ...cited } : { ...cited, ...citedAs[part] };
   }
+  for (const { decides, spelling, value } of general['declare'] === undefined
+    ? listArgumentKeys(configured)
+    : [])
+    for (const part of decides) citedAs[part] = { [`settings.${spelling}`]: formatPlain(value ?? 'none') };
   const ignored = new Set(written.flatMap((each) => findUnmodelled(framework, each) ?? []));
   return {
     framework: {

@@ -6,6 +6,7 @@ import {
   defineFramework,
   formatUrls,
   key,
+  noteQueueType,
   type FrameworkContext,
   type KeyValues,
   listKeys,
@@ -115,7 +116,7 @@ const keys = {
   }),
   retry_backoff_max: key(seconds, 600, { fix: { of: 'consumer', values: [], scale: 'up' } }),
   retry_jitter: key(yesNo, true, { fix: { of: 'consumer', values: [false] } }),
-  task_default_queue_type: key(word('classic', 'quorum'), 'classic'),
+  task_default_queue_type: key(word('classic', 'quorum'), 'classic', noteQueueType('quorum')),
   task_default_exchange_type: key(word('direct', 'topic', 'fanout'), 'direct', {
     unmodelledWords: ['headers', 'x-*'],
     fix: { of: 'consumer', values: ['topic'], cost: 'medium' },

@@ -8,8 +8,10 @@ import {
   key,
   type KeyValues,
   MILLISECOND_US,
+  noteQueueLimit,
+  queueArguments,
+  queueFlag,
   seconds,
-  table,
   text,
   unset,
   whole,
@@ -18,20 +20,16 @@ import {
 import { SECOND_US } from '../../time.ts';
 
 export const queueKeys = {
-  'queueOptions.durable': unset(yesNo, { fix: { of: 'both', values: [] } }),
-  'queueOptions.autoDelete': unset(yesNo),
-  'queueOptions.exclusive': unset(yesNo),
+  'queueOptions.durable': queueFlag('durable'),
+  'queueOptions.autoDelete': queueFlag('auto_delete'),
+  'queueOptions.exclusive': queueFlag('exclusive'),
   'queueOptions.deadLetterExchange': unset(text),
   'queueOptions.deadLetterRoutingKey': unset(text),
-  'queueOptions.messageTtl': unset(amount, {
-    fix: { of: 'both', values: [], scale: 'up' },
-  }),
-  'queueOptions.maxLength': unset(amount, {
-    fix: { of: 'both', values: [], scale: 'up' },
-  }),
-  'queueOptions.expires': unset(amount),
+  'queueOptions.messageTtl': unset(amount, noteQueueLimit('x-message-ttl')),
+  'queueOptions.maxLength': unset(amount, noteQueueLimit('x-max-length')),
+  'queueOptions.expires': unset(amount, noteQueueLimit('x-expires')),
   'queueOptions.maxPriority': unset(whole(0, 255)),
-  'queueOptions.arguments': unset(table),
+  'queueOptions.arguments': queueArguments,
 };
 
 /** Of the broker's addresses, only a heartbeat timeout in the query is read. It takes precedence over the option. */

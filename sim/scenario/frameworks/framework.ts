@@ -15,7 +15,7 @@ import type {
 import type { Data, DataMap } from '../text/document.ts';
 import type { FieldTable } from '../model-parts.ts';
 import { fieldTable, formatValue, time } from '../values/values.ts';
-import type { Setting } from '../settings/setting.ts';
+import { type Setting, TO_QUORUM } from '../settings/setting.ts';
 import { SECOND_US } from '../../time.ts';
 
 export const MILLISECOND_US = 1_000;
@@ -25,10 +25,15 @@ export interface FrameworkKey<Value = unknown> {
   readonly type: z.ZodType<Value>;
   /** As the framework's users write it. Undefined: the key is not set. */
   readonly default: Data | undefined;
-  /** The general keys that this one stands for. Explanations name it in their place. */
+  /** The general keys that this one stands for, as in `declare.auto_delete`. Explanations name it in their place. */
   readonly decides?: readonly string[];
-  /** Absent if the key describes the application, and is never advice. */
+  /**
+   * How advice may change it. Without this, a key that explanations name can only return to its default. Any other key
+   * describes the application, and is never advice.
+   */
   readonly fix?: Partial<Setting> & { readonly of: FrameworkRole | 'both' };
+  /** True for a table of the arguments with which the client declares its queue. */
+  readonly holdsArguments?: true;
   /** True if only the default is modelled. Any other value gets a caveat. */
   readonly onlyDefault?: true;
   /** Words that the framework accepts, too, with `*` for any text. They get a caveat, and the default stands in. */
@@ -200,11 +205,52 @@ export function planSendRetry(
 export const yesNo = z.boolean();
 export const text = z.string().max(255);
 export const texts = z.union([text.transform((one) => [one]), z.array(text)]);
-export const table = fieldTable;
 export const whole = (least: number, most = 65_535) => z.int().min(least).max(most);
 export const amount = whole(0, 0xffff_ffff);
 export const exchangeType = word('direct', 'topic', 'fanout', 'headers');
 export const factor = z.number().min(1).max(1_000);
+
+/** A flag of the queue that the client declares. Advice only changes a written one, to the value that keeps it. */
+export function queueFlag(flag: 'durable' | 'auto_delete' | 'exclusive'): FrameworkKey<boolean | undefined> {
+  return unset(yesNo, {
+    decides: [`declare.${flag}`],
+    fix: {
+      of: 'both',
+      cost: 'medium',
+      values: ({ value }) => (value === undefined ? [] : [flag === 'durable']),
+    },
+  });
+}
+
+/** The notes of a key that sets a numeric argument of the declared queue, such as `x-max-length`. */
+export function noteQueueLimit(argument: string): Required<Pick<KeyNotes, 'decides' | 'fix'>> {
+  return {
+    decides: [`declare.arguments.${argument}`],
+    fix: { of: 'both', cost: 'medium', values: [], scale: 'up' },
+  };
+}
+
+/** The general key for the type of a declared queue. */
+export const DECLARED_TYPE = 'declare.type';
+
+/** The notes of a key that makes the declared queue a quorum queue, if it has this value. */
+export function noteQueueType(quorum: Data): Required<Pick<KeyNotes, 'decides' | 'fix'>> {
+  return {
+    decides: [DECLARED_TYPE],
+    fix: {
+      ...TO_QUORUM,
+      of: 'both',
+      values: [quorum],
+      advice: 'let {name} declare {a quorum queue|quorum queues}',
+      label: { '*': 'a quorum queue' },
+    },
+  };
+}
+
+export const queueArguments: FrameworkKey<FieldTable | undefined> = {
+  ...unset(fieldTable),
+  holdsArguments: true,
+};
 
 const plainTime = (unitUs: number) =>
   z

@@ -1,5 +1,5 @@
 /** The frameworks that `client` can name, and the reading of their `settings`. */
-import { type Data, type DataMap, isDataMap } from '../text/document.ts';
+import { type Data, type DataMap, isDataMap, toMap } from '../text/document.ts';
 import {
   FACT,
   type FileLine,
@@ -9,7 +9,15 @@ import {
   type SettingsByKey,
 } from '../settings/setting.ts';
 import { celery } from './celery.ts';
-import type { CodeNeed, FrameworkKey, FrameworkRole, Framework } from './framework.ts';
+import {
+  type CodeNeed,
+  DECLARED_TYPE,
+  type FrameworkKey,
+  type FrameworkRole,
+  type Framework,
+  noteQueueLimit,
+  noteQueueType,
+} from './framework.ts';
 import { golevelup } from './golevelup.ts';
 import { massTransit } from './masstransit.ts';
 import { nestjs } from './nestjs.ts';
@@ -73,28 +81,82 @@ export function declareSettings({ siblings }: SettingContext): SettingsByKey {
   const { framework, role, values } = configured;
   const rename = (key: string): string => framework.rename?.(key, values) ?? key;
   const spell = (key: string): string => spellKey(configured, key);
-  return Object.fromEntries(
-    Object.entries(framework.keys).map(([key, { fix, decides = [], default: usual }]) => {
-      if (fix === undefined || (fix.of !== role && fix.of !== 'both')) return [spell(key), FACT];
-      const { of: _role, needs, ...own } = fix;
-      const setting: Setting = {
-        ...IN_CLIENT,
-        file: framework.findFile(key),
-        standsFor: decides,
-        frameworkKey: key,
-        advice: `set ${rename(key)} of {name} to {value}`,
-        write: (value) => framework.write(rename(key), toOwnUnit(framework.keys[key]!, value), role),
-        ...(usual !== undefined && { default: usual }),
-        ...(typeof usual === 'boolean' && { values: [true, false] }),
-        ...(needs && {
-          needs: Object.fromEntries(Object.entries(needs).map(([each, to]) => [spell(each), to])),
-        }),
-        ...own,
-      };
-      return [spell(key), setting];
-    }),
-  );
+  const ofKeys = Object.entries(framework.keys).map(([key, declared]) => {
+    const { decides = [], default: usual, fix = returnToDefault(declared) } = declared;
+    if (fix === undefined || (fix.of !== role && fix.of !== 'both')) return [spell(key), FACT];
+    const { of: _role, needs, ...own } = fix;
+    const setting: Setting = {
+      ...IN_CLIENT,
+      file: framework.findFile(key),
+      standsFor: decides,
+      frameworkKey: key,
+      advice: `set ${rename(key)} of {name} to {value}`,
+      write: (value) => framework.write(rename(key), toOwnUnit(declared, value), role),
+      ...(usual !== undefined && { default: usual }),
+      ...(typeof usual === 'boolean' && { values: [true, false] }),
+      ...(needs && {
+        needs: Object.fromEntries(Object.entries(needs).map(([each, to]) => [spell(each), to])),
+      }),
+      ...own,
+    };
+    return [spell(key), setting];
+  });
+  const ofArguments = listArgumentKeys(configured).map(({ key, argument, spelling, decides, fix }) => {
+    const { of: _role, ...own } = fix;
+    const setting: Setting = {
+      ...IN_CLIENT,
+      file: framework.findFile(key),
+      standsFor: decides,
+      frameworkKey: key,
+      advice: `let {name} declare ${argument}: {value}`,
+      write: (value) => framework.write(key, { [argument]: value }, role),
+      ...own,
+    };
+    return [spelling, setting];
+  });
+  return Object.fromEntries([...ofKeys, ...ofArguments]);
 }
+
+function returnToDefault({ decides, default: usual }: FrameworkKey): FrameworkKey['fix'] {
+  return decides === undefined || usual === undefined ? undefined : { of: 'both', values: [usual] };
+}
+
+interface ArgumentKey extends Required<Pick<FrameworkKey, 'decides' | 'fix'>> {
+  /** The key of the table. */
+  readonly key: string;
+  readonly argument: string;
+  /** The path of the argument within `settings`. */
+  readonly spelling: string;
+  readonly value: Data | undefined;
+}
+
+/** The limits in a client's table of queue arguments. The queue's type is there too, unless it has a key of its own. */
+export function listArgumentKeys({ framework, written }: ConfiguredFramework): readonly ArgumentKey[] {
+  const keys = Object.entries(framework.keys);
+  const [key] = keys.find(([, { holdsArguments }]) => holdsArguments) ?? [];
+  if (key === undefined) return [];
+  const entries = written
+    .filter((each) => each.key === key)
+    .flatMap(({ path, name, value: table }) =>
+      Object.entries(toMap(table)).map(([argument, value]) => {
+        const spelling = [...path, ...(name.startsWith(`${key}.`) ? [] : [argument])].join('.');
+        return { key, argument, spelling, value };
+      }),
+    );
+  const limits = entries
+    .filter(({ argument }) => QUEUE_LIMITS.test(argument))
+    .map((entry) => ({ ...entry, ...noteQueueLimit(entry.argument) }));
+  if (keys.some(([, { decides }]) => decides?.includes(DECLARED_TYPE))) return limits;
+  const table = entries[0]?.spelling.slice(0, -entries[0].argument.length) ?? `${key}.`;
+  const argument = 'x-queue-type';
+  const type = entries.findLast((each) => each.argument === argument);
+  return [
+    ...limits,
+    { key, argument, spelling: table + argument, value: undefined, ...type, ...noteQueueType('quorum') },
+  ];
+}
+
+const QUEUE_LIMITS = /^x-(?:max-length(?:-bytes)?|message-ttl|expires|delivery-limit|consumer-timeout)$/;
 
 /** What precedes a framework's key among the keys of its client. */
 export const SETTINGS_PREFIX = 'settings.';

@@ -1,6 +1,7 @@
 /** MassTransit. Its settings are the properties and methods of the receive endpoint and the host. */
 import * as z from 'zod';
 import type { RetryPolicy } from '../../clients/workload-options.ts';
+import { toMap } from '../text/document.ts';
 import { formatValue, time } from '../values/values.ts';
 import {
   defineFramework,
@@ -8,8 +9,10 @@ import {
   key,
   listKeys,
   milliseconds,
+  noteQueueType,
+  queueArguments,
+  queueFlag,
   seconds,
-  table,
   unset,
   whole,
   yesNo,
@@ -117,12 +120,15 @@ export const massTransit = defineFramework({
       decides: ['requeue'],
       fix: { of: 'consumer', values: [false] },
     }),
-    Durable: key(yesNo, true, { decides: ['persistent'], fix: { of: 'both', values: [true] } }),
+    Durable: key(yesNo, true, {
+      decides: ['persistent', 'declare.durable'],
+      fix: { of: 'both', values: [true] },
+    }),
     // Its argument is the number of replicas.
-    SetQuorumQueue: key(z.union([yesNo, whole(1)]), false),
-    SetQueueArgument: unset(table),
-    AutoDelete: unset(yesNo),
-    Exclusive: unset(yesNo),
+    SetQuorumQueue: key(z.union([yesNo, whole(1)]), false, noteQueueType(true)),
+    SetQueueArgument: queueArguments,
+    AutoDelete: queueFlag('auto_delete'),
+    Exclusive: queueFlag('exclusive'),
     SingleActiveConsumer: key(yesNo, false),
     Mandatory: key(yesNo, false, { decides: ['mandatory'], fix: { of: 'publisher', values: [true] } }),
     PublisherConfirmation: key(yesNo, true, { decides: ['confirms'], fix: { of: 'both', values: [true] } }),
@@ -169,6 +175,10 @@ export const massTransit = defineFramework({
   write(name, value, role) {
     if (name === 'Mandatory' || (name === 'Durable' && role === 'publisher'))
       return `await bus.Publish(message, context => context.${name} = ${formatPlain(value)});`;
+    if (name === 'SetAwaitAck')
+      return `await bus.Publish(message, context => context.SetAwaitAck(${formatPlain(value)}));`;
+    if (name === 'SetQueueArgument')
+      return `e.SetQueueArgument(${JSON.stringify(Object.entries(toMap(value)).flat()).slice(1, -1)});`;
     const owner = HOST_KEYS.includes(name) ? 'h' : 'e';
     if (name === 'UseMessageRetry') return `e.UseMessageRetry(r => r.${formatPlain(value)});`;
     if (name.endsWith('StopTimeout')) return `options.${name} = TimeSpan.FromSeconds(${formatPlain(value)});`;

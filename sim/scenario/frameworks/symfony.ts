@@ -10,7 +10,7 @@ import {
   milliseconds,
   release,
   seconds,
-  table,
+  queueArguments,
   text,
   unset,
   whole,
@@ -66,7 +66,7 @@ export const symfony = defineFramework({
       fix: { of: 'consumer', values: ['failed'], advice: 'give {name} a failure transport' },
     }),
     'options.auto_setup': key(yesNo, true),
-    'options.queues.NAME.arguments': unset(table),
+    'options.queues.NAME.arguments': queueArguments,
     'options.confirm_timeout': unset(seconds, { decides: ['confirms'], fix: { of: 'both', values: [5] } }),
     'options.heartbeat': key(seconds, 0, { decides: ['heartbeat'], fix: { ...up, values: [0, 60] } }),
     stop_worker_on_signals: key(z.array(z.union([text, whole(1)])), ['SIGTERM'], { decides: ['shutdown'] }),
@@ -108,6 +108,7 @@ export const symfony = defineFramework({
   leavesToCode: ['supervisor'],
   writeAddresses: (hosts) => `# a DSN has one host: use a load balancer for ${hosts.join(', ')}`,
   write(name, value) {
+    if (name === 'pcntl') return '# Install the pcntl extension of PHP.';
     if (name === 'sleep') return `bin/console messenger:consume --sleep=${formatPlain(value)}`;
     return name.split('.').reduceRight((inner, step, place, all) => {
       const isLast = place === all.length - 1;

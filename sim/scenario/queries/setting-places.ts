@@ -239,6 +239,16 @@ class SettingPlaces {
     return this.findRows('workloads', workload.name).map((row) => [...row, workload.kind, ...below]);
   }
 
+  /** Where a client has a part of its queue's declaration: in its framework's settings, or else under `declare`. */
+  private listDeclarationPaths(workload: Workload, below: readonly string[]): readonly Path[] {
+    const general = ['declare', ...below];
+    const part = general.join('.').replace(/arguments\.x-queue-type$/, 'type');
+    const ofFramework = Object.keys(workload.citedAs?.[part] ?? {}).flatMap((key) =>
+      listSpellings(key.split('.')),
+    );
+    return [...ofFramework, general].flatMap((path) => this.listWorkloadPaths(workload, path));
+  }
+
   private listQueuePaths(queue: string, key: string): readonly Path[] {
     const { topology, workloads } = this.scenario;
     const isPolicyKey = key.startsWith('ha-');
@@ -253,7 +263,7 @@ class SettingPlaces {
     const own = [
       ...rows.map((row) => [...row, ...below]),
       ...(key === 'type' ? rows.map((row) => [...row, 'arguments', 'x-queue-type']) : []),
-      ...declarers.flatMap((each) => this.listWorkloadPaths(each, ['declare', ...below])),
+      ...declarers.flatMap((each) => this.listDeclarationPaths(each, below)),
     ];
     const policyKey = key.replace(/^x-/, '');
     const name = declared === undefined ? queue : formatDisplayName(declared.vhost, declared.name);

@@ -8,10 +8,10 @@ import { WATERMARK_SHARE } from '../predictions/container-limit.ts';
 import { computeNodeSizes } from '../predictions/node-sizes.ts';
 import { getVersion } from '../../catalog/versions/versions.ts';
 import { SECOND_US } from '../../time.ts';
-import type { Workload } from '../model.ts';
+import type { Proxy, Workload } from '../model.ts';
 import { formatTime } from '../units.ts';
 import { listClientSpecs } from '../workload-clients.ts';
-import { computeLongestWorkUs } from '../workload-roles.ts';
+import { computeLongestWorkUs, isSubscriber } from '../workload-roles.ts';
 import { type SettingContext, UNSET } from './setting.ts';
 
 /** Every node of the client's cluster, beginning with those that it knows. Nothing behind a proxy or Service. */
@@ -24,6 +24,20 @@ export function listEndpoints({ scenario: { nodes, statefulSet }, value }: Setti
     (node) => node.clustered && node.cluster === own[0]?.cluster && !own.includes(node),
   );
   return others.length === 0 ? [] : [[...own, ...others].map(({ name }) => name)];
+}
+
+/** The addresses for a client: every node, or for a client of proxies, every proxy in front of the same cluster. */
+export function listAddresses(context: SettingContext): readonly Data[] {
+  const { nodes, proxies } = context.scenario;
+  const own = [context.value].flat().flatMap((name) => proxies.filter((proxy) => proxy.name === name));
+  if (own.length < [context.value].flat().length || own.length === 0) return listEndpoints(context);
+  const findCluster = ({ servers }: Proxy) => nodes.find(({ name }) => servers.includes(name))?.cluster;
+  const others = proxies.filter((each) => !own.includes(each) && findCluster(each) === findCluster(own[0]!));
+  return others.length === 0 ? [] : [[...own, ...others].map(({ name }) => name)];
+}
+
+export function usesProxy({ scenario: { proxies }, siblings }: SettingContext): boolean {
+  return proxies.some(({ name }) => [siblings['via']].flat().includes(name));
 }
 
 /** Every node of the cluster behind a proxy. */
@@ -80,7 +94,7 @@ export function listProxyOptions({ value }: SettingContext): readonly Data[] {
   ];
 }
 
-const USUAL_PREFETCH = 10;
+export const USUAL_PREFETCH = 10;
 /**
  * From this processing time on, advice lowers the prefetch to the number of handlers. A further delivery would only
  * wait in the buffer while its consumer timeout runs.
@@ -133,6 +147,12 @@ export function listRequeueValues(context: SettingContext): readonly Data[] {
   const { poison: _poison, ...siblings } = context.siblings;
   if (requeues) return [false];
   return canFail({ ...context, siblings }) ? [true, false] : [];
+}
+
+/** True for a consumer that fetches with `basic.get`. */
+export function polls(context: SettingContext): boolean {
+  const consumer = findWorkload(context);
+  return consumer !== undefined && isSubscriber(consumer) && consumer.pollUs !== undefined;
 }
 
 export function sendsNacks(context: SettingContext): boolean {

@@ -9,7 +9,7 @@ import {
   isLeftToCode,
   writeFrameworkAddresses,
 } from '../../frameworks/frameworks.ts';
-import { isWritten, listEndpoints } from '../../settings/alternatives.ts';
+import { isWritten, listAddresses, usesProxy } from '../../settings/alternatives.ts';
 import { queueArgumentSettings } from '../../settings/queue-keys.ts';
 import {
   fact,
@@ -47,7 +47,7 @@ function keepsChannelsClosed({ scenario, entry, value }: SettingContext): boolea
 /** True if the client has several addresses, or can be given them. A load balancer chooses the node by itself. */
 export function hasNextNode(context: SettingContext): boolean {
   const via = context.siblings['via'];
-  return toList(via).length > 1 || listEndpoints({ ...context, value: via }).length > 0;
+  return toList(via).length > 1 || listAddresses({ ...context, value: via }).length > 0;
 }
 
 export function adviseWatchdog(context: SettingContext, awaited: string): string {
@@ -63,8 +63,8 @@ export const client = {
       ),
     {
       ...IN_CLIENT,
-      values: listEndpoints,
-      advice: 'give {name} the address of every node',
+      values: listAddresses,
+      advice: (context) => `give {name} the address of every ${usesProxy(context) ? 'proxy' : 'node'}`,
       label: { '*': 'every address' },
       writeForFramework: (hosts, { siblings }) =>
         writeFrameworkAddresses(siblings['client'], toList(hosts).map(String)),

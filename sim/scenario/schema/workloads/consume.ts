@@ -6,6 +6,7 @@ import {
   canFail,
   isNackEquivalent,
   listPrefetches,
+  polls,
   listRequeueValues,
   listUnboundKeys,
   readsStream,
@@ -71,8 +72,8 @@ export const consumer = {
       recommended: { min: 1, max: 300 },
       values: listPrefetches,
       scale: 'up',
-      // The broker ignores the prefetch of a consumer with automatic acknowledgements.
-      applies: (context) => isLeftToCode(context) && context.siblings['ack'] !== 'auto',
+      // The broker ignores the prefetch of a consumer with automatic acknowledgements, and for `basic.get`.
+      applies: (context) => isLeftToCode(context) && context.siblings['ack'] !== 'auto' && !polls(context),
       advice: 'give {name} a prefetch of {value}',
     },
   ),
