@@ -103,12 +103,12 @@ function listBlamedDamage({ problems, chain, lead }: RunAnswer): readonly Blamed
 
 /** One outcome for each setting that could be tried: a violation, or null. */
 function trySettings(
-  { scenario }: AnswerTrial,
+  trial: AnswerTrial,
   damage: BlamedDamage,
   rerun: (changes: SafeSetting) => RunResult | null,
 ): readonly (Violation | null)[] {
   const { problem, cause, kinds } = damage;
-  const settings = listSafeSettings(scenario, damage);
+  const settings = listSafeSettings(trial.scenario, damage);
   const find = (result: RunResult | null): RunProblem | undefined =>
     result?.answer.problems.find(({ key }) => key === problem.key);
   const shrinks = (after: RunProblem | undefined): boolean =>
@@ -122,7 +122,8 @@ function trySettings(
     if (shrinks(after)) return [null];
     const heir = after!.causes[0]?.kind ?? '';
     const hasOtherCause =
-      (heir !== cause?.kind && kinds.includes(heir)) ||
+      (heir !== cause?.kind && (kinds.includes(heir) || problem.causes.some(({ kind }) => kind === heir))) ||
+      find(trial.result)?.causes.some(({ kind, second_cause: second }) => kind === cause?.kind && second) ||
       (settings.length > 1 && rerun(settings.flat()) !== null && shrinks(find(rerun(settings.flat()))));
     if (hasOtherCause) return [null];
     const { path, value } = changes[0]!;

@@ -124,8 +124,10 @@ export class AnswerTrial {
     const rounds = confirmBlame(this.scenario, this.recording.run);
     for (let round = rounds.next(); ; round = rounds.next()) {
       if (round.done === true) return describeRun(this.recording.run, { blame: round.value }).result;
-      for (const [nth, { chaos, seed }] of round.value.scenarios.entries())
-        round.value.onRun(nth, this.runSteps(chaos, seed));
+      for (const [nth, rerun] of round.value.scenarios.entries()) {
+        const hasSameClients = rerun.workloads === this.scenario.workloads;
+        round.value.onRun(nth, hasSameClients ? this.runSteps(rerun.chaos, rerun.seed) : simulate(rerun));
+      }
     }
   }
 }

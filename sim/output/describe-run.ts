@@ -113,6 +113,7 @@ export function buildRunAnswer(
   findings: FurtherFindings = {},
 ): RunAnswer {
   const { gravity, lead, chain: found, hazard, rule, problems, faults } = diagnosis;
+  const { unrelated_steps: unrelated, split_brains: splitBrains } = diagnosis;
   const { search, variations, cell, gridAdvice, omittedFile, realClients = [] } = findings;
   const chain = found && fillInChain(texts, found);
   const cause = (chain && formatWhy(chain)) || why.withoutChain;
@@ -130,6 +131,8 @@ export function buildRunAnswer(
     rule,
     problems: problems.map((problem) => fillInProblem(texts, problem)),
     faults: faults.map((fault) => fillInText(texts, fault)),
+    ...(unrelated && { unrelated_steps: unrelated.map((step) => fillInText(texts, step)) }),
+    ...(splitBrains && { split_brains: splitBrains }),
   };
   const uncovered = [scope.not_covered, realClients.length > 0 && UNSEEN_MESSAGES].filter(Boolean).join(' ');
   const body = {

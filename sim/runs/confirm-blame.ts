@@ -16,6 +16,8 @@ import { type BlameClaim, listClaims, type RerunFinding } from '../analysis/caus
 import type { Scenario } from '../scenario/model.ts';
 import { ColumnSteps } from './column-steps.ts';
 import { Reruns, type VariantPair } from './reruns.ts';
+import { findSecondCauses } from './second-causes.ts';
+import { findUnrelatedSteps } from './unrelated-steps.ts';
 import { isStaging } from '../scenario/chaos/clients.ts';
 import { assignBlame, type Blame } from '../analysis/diagnosis/assign-blame.ts';
 import { hasProblem } from '../analysis/scorecard/scorecard.ts';
@@ -170,13 +172,17 @@ export function* confirmBlame(scenario: Scenario, run: AnalysedRun): AnalysedRou
     otherCauses.set(cause, corrected.length > 0 ? corrected : yield* steps.findContributing());
   }
 
-  return assignBlame(result, faults, needed, {
+  const blame = assignBlame(result, faults, needed, {
     confirmed: isConfirmed,
     otherCauses,
+    secondCauses: yield* findSecondCauses(result, reruns),
     needsFault,
     finding,
     findChainWithout: (line) => reruns.getResult({ without: [line], seed })?.diagnosis.chain,
   });
+  const unrelated = yield* findUnrelatedSteps(blame.diagnosis, seed, reruns);
+  if (unrelated.length === 0) return blame;
+  return { ...blame, diagnosis: { ...blame.diagnosis, unrelated_steps: unrelated } };
 }
 
 function isMeasured({ scorecard }: AnalysedResult, column: ScorecardColumn): boolean {

@@ -4,7 +4,8 @@ import { type BlameClaim, countMessages, type ProblemMeasure } from '../analysis
 import { findProblemLink } from '../analysis/causes/chain/shorten.ts';
 import { fixEnd } from '../engine/run/schedule.ts';
 import { isStaging } from '../scenario/chaos/clients.ts';
-import type { Scenario } from '../scenario/model.ts';
+import type { Scenario, Workload } from '../scenario/model.ts';
+import { isSubscriber } from '../scenario/workload-roles.ts';
 import type { AnalysedRounds } from './analysed-rounds.ts';
 import type { AnalysedRun } from '../engine/scenario-run.ts';
 
@@ -15,7 +16,7 @@ const RERUNS_MAX = 40;
 const EXACT_EVENTS_MAX = 250_000;
 const OTHER_SEEDS = 2;
 /** The share of a problem that must go with a fault. Around one half, chance would decide. */
-const CLEAR_SHARE = 0.6;
+export const CLEAR_SHARE = 0.6;
 /** The share of a problem that may remain without a fault and those that masked it. */
 const UNMASKED_SHARE_MAX = 0.25;
 
@@ -23,6 +24,8 @@ const UNMASKED_SHARE_MAX = 0.25;
 interface Variant {
   readonly without: readonly number[];
   readonly seed: number;
+  /** True if the consumers that acknowledge automatically or early do so after their work instead. */
+  readonly hasManualAcks?: boolean;
 }
 
 /** Two runs that differ in one fault. */
@@ -130,7 +133,7 @@ export class Reruns {
   }
 
   /** The scenario without some steps. It ends when the original run did, so that their problems can be compared. */
-  private vary({ without, seed }: Variant): Scenario {
+  private vary({ without, seed, hasManualAcks }: Variant): Scenario {
     const chaos = this.scenario.chaos.filter(
       ({ line, action }) => isStaging(action) || !without.includes(line),
     );
@@ -138,6 +141,7 @@ export class Reruns {
     const isLarge = this.original.events > EXACT_EVENTS_MAX;
     const varied: Scenario = {
       ...this.scenario,
+      ...(hasManualAcks && { workloads: this.scenario.workloads.map(acknowledgeManually) }),
       chaos,
       seed,
       expect: null,
@@ -148,10 +152,15 @@ export class Reruns {
   }
 }
 
+function acknowledgeManually(workload: Workload): Workload {
+  const isEarly = isSubscriber(workload) && (workload.ack === 'auto' || workload.acksEarly === true);
+  return isEarly ? { ...workload, ack: 'manual', acksEarly: undefined } : workload;
+}
+
 function countAffordableReruns({ events }: AnalysedRun): number {
   return Math.min(RERUNS_MAX, Math.floor(EVENTS_MAX / Math.max(1, events)));
 }
 
-function formatVariant({ without, seed }: Variant): string {
-  return `${seed} ${[...new Set(without)].toSorted((a, b) => a - b).join()}`;
+function formatVariant({ without, seed, hasManualAcks = false }: Variant): string {
+  return `${seed} ${hasManualAcks} ${[...new Set(without)].toSorted((a, b) => a - b).join()}`;
 }

@@ -17,12 +17,19 @@ const CONTINUING_NOTES: ReadonlySet<string> = new Set(['over_limit', 'dead_lette
 /** Notes that predict from the file that a setting will strike. Something else can strike first. */
 const PREDICTED_SETTINGS: Readonly<Record<string, string>> = { work_exceeds_timeout: 'consumer_timeout' };
 
+/** The links of a backlog that nothing held up. */
+const OF_PACE: ReadonlySet<string> = new Set(['found_draining', 'found_growing']);
+
 function isRecorded({ complete, links }: FoundChain): boolean {
   return complete && links.some(({ kind }) => !kind.startsWith('found_'));
 }
 
-/** True if the records show another cause than the one that the note predicts. */
-export function isDisproved({ kind }: Note, chain: FoundChain | undefined): boolean {
+/** True if the records show another cause than the one that the note predicts. `processed` counts messages. */
+export function isDisproved(note: Note, chain: FoundChain | undefined, processed: number): boolean {
+  const { kind } = note;
+  // Consumers that mostly did their work would have been nearly as late without the messages that crashed them.
+  if (kind === 'message_kills_consumers')
+    return OF_PACE.has(findProblemLink(chain?.links ?? [])?.kind ?? '') && note.times < processed / 2;
   const predicted = PREDICTED_SETTINGS[kind];
   if (predicted === undefined || chain === undefined || !isRecorded(chain)) return false;
   return !chain.links.some(({ settings }) => settings.some(({ key }) => key === predicted));

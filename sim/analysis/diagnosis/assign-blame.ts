@@ -1,5 +1,5 @@
 /** Corrects what a result blames on faults, by what reruns have shown. */
-import type { ProblemCause } from '../result/problems.ts';
+import type { ProblemCause, SecondCause } from '../result/problems.ts';
 import type { CauseSummary, AnalysedResult } from '../result/result.ts';
 import { attribute } from './attribution.ts';
 import { findProblemLink, listCauseLinks } from '../causes/chain/shorten.ts';
@@ -18,6 +18,7 @@ export interface RerunEvidence {
   readonly findChainWithout: (line: number) => FoundChain | undefined;
   /** The lines of the steps that the main causes of other problems need. */
   readonly otherCauses?: ReadonlyMap<ProblemCause<Unworded>, readonly number[]>;
+  readonly secondCauses?: ReadonlyMap<ProblemCause<Unworded>, SecondCause>;
 }
 
 /** The parts of a result that name faults, as reruns have corrected them. */
@@ -28,7 +29,7 @@ export function assignBlame(
   result: AnalysedResult,
   faults: readonly FoundLink[],
   needed: ReadonlyMap<BlameClaim, readonly number[]>,
-  { confirmed, needsFault, finding, findChainWithout, otherCauses }: RerunEvidence,
+  { confirmed, needsFault, finding, findChainWithout, otherCauses, secondCauses }: RerunEvidence,
 ): Blame {
   const blame = <Entry extends CauseSummary | MeasuredWaitCause>(entry: Entry): Entry => {
     const lines = [...needed].find(([claim]) => claim.entry === entry)?.[1];
@@ -50,7 +51,13 @@ export function assignBlame(
   const chain = cleared && finding ? attribute(cleared, finding.cause, inQuestion) : cleared;
   const problems = diagnosis.problems.map((problem) => ({
     ...problem,
-    causes: problem.causes.map((cause) => attributeCause(cause, otherCauses?.get(cause), faults)),
+    causes: problem.causes.map((cause) => {
+      const second = secondCauses?.get(cause);
+      return {
+        ...attributeCause(cause, otherCauses?.get(cause), faults),
+        ...(second && { second_cause: second }),
+      };
+    }),
   }));
   return {
     diagnosis: { ...diagnosis, problems, ...(chain && { chain }) },

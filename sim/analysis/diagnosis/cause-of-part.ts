@@ -22,15 +22,16 @@ const FINAL_WAITS: ReadonlySet<string> = new Set([
 
 const NO_CAUSE: PartCause = { kind: '', actor: '', text: null, settings: [], hazard: '', rule: '' };
 
-/** `explainUnroutable` explains the messages that have no records. */
+/** `explainUnroutable` explains the messages that have no records. `lead` has the links that "Why" begins with. */
 export function findCauseOfPart(
   trace: PartTrace,
   statements: StatementList,
   explainUnroutable: () => PartCause,
+  lead: readonly FoundLink[],
 ): PartCause {
   switch (trace.kind) {
     case 'chain':
-      return { ...findCauseInChain(trace, statements), ...(trace.isMixed && { is_mixed: true }) };
+      return { ...findCauseInChain(trace, statements, lead), ...(trace.isMixed && { is_mixed: true }) };
     case 'no_connection': {
       const { kind, publisher } = trace;
       return {
@@ -53,15 +54,20 @@ export function findCauseOfPart(
 function findCauseInChain(
   { cause, chain }: Extract<PartTrace, { kind: 'chain' }>,
   statements: StatementList,
+  lead: readonly FoundLink[],
 ): PartCause {
   const links = chain?.links.map(statements.addLink) ?? [];
   const link = findStatedLink(links);
   if (link === undefined) return NO_CAUSE;
   const { kind, actor, identity, text, ended_at: endedAt } = link;
-  // That a client gave up says nothing about what had happened to it.
-  const before = findOutageCondition(links) ?? (FINAL_WAITS.has(kind) ? findDecidingLink(links) : undefined);
+  const nearest = findDecidingLink(links);
+  const isUnstatedStrategy =
+    nearest?.role === 'strategy' && !lead.some((each) => each.key && each.identity === nearest.identity);
+  // That a client gave up, or that a node discarded its side, says nothing about what had happened to it.
+  const before =
+    findOutageCondition(links) ?? (FINAL_WAITS.has(kind) || isUnstatedStrategy ? nearest : undefined);
   // That calls timed out is their outcome, and not yet a cause.
-  const deciding = kind === callTimedOut.name ? findDecidingLink(links) : undefined;
+  const deciding = kind === callTimedOut.name ? nearest : undefined;
   return {
     kind,
     actor,

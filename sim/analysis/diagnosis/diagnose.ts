@@ -28,6 +28,7 @@ import { explainProblemsOfRun } from './explain-problems.ts';
 import { isSameWorkDoubt } from '../checks/doubts.ts';
 import { listDoubts } from '../result/services.ts';
 import { listProblems } from '../problems/list-problems.ts';
+import { listSplitBrains } from './list-split-brains.ts';
 import { listWaitingWorkloads } from '../result/wait-cause.ts';
 import { narrowToRow } from './explained-row.ts';
 import { traceDamage } from './trace-damage.ts';
@@ -90,6 +91,10 @@ export function diagnoseRun(given: DiagnosedFacts): TracedDiagnosis {
   const gravity = isInDoubt(facts) ? 'unsure' : headline.gravity;
   const shortage = ofShortages && findLeadingShortage(opening.cause, gravity, ofShortages);
   const { hazard, rule } = shortage ? explainShortage(shortage.shortage, ofShortages).cited : opening;
+  const { records, durationUs } = given;
+  const splitBrains = records
+    ? listSplitBrains(records.damage.explainer.history, records.scenario, durationUs)
+    : [];
   const diagnosis: RunDiagnosis = {
     gravity: shortage?.role === 'warning' && !shortage.isOver ? 'unsure' : gravity,
     ...(opening.lead && { lead: toChainSubject(opening.lead, facts) }),
@@ -98,6 +103,7 @@ export function diagnoseRun(given: DiagnosedFacts): TracedDiagnosis {
     rule,
     problems: addFurtherWaits(withCauses, facts, given.listFurtherWaits ?? (() => [])),
     faults: faults.slice(0, FAULTS_MAX),
+    ...(splitBrains.length > 0 && { split_brains: splitBrains }),
   };
   return { diagnosis, headline, facts, problems, explained: { ...opening, chain }, shortage };
 }

@@ -163,7 +163,10 @@ function explainDisconnects({ explainer, statements }: LeadFacts): LeadExplanati
 }
 
 /** The note that explains the run; undefined if there is none. Notes about wrong spelling come first. */
-function findExplainingNote({ reasonNotes }: LeadFacts, chain: FoundChain | undefined): Note | undefined {
+function findExplainingNote(
+  { reasonNotes, work }: LeadFacts,
+  chain: FoundChain | undefined,
+): Note | undefined {
   const { misspelt, others } = sortNotes(reasonNotes);
-  return [...misspelt, ...others].find((note) => !isDisproved(note, chain));
+  return [...misspelt, ...others].find((note) => !isDisproved(note, chain, work.processed_once));
 }

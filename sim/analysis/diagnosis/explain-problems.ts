@@ -120,7 +120,15 @@ class ProblemExplainer {
     const isInChain =
       delay?.cause.in_chain === true ||
       (lead !== undefined && isBacklog(lead) && problem.evidence.weight !== 'slight');
-    return { ...(isInChain && { in_chain: true }), causes: delay === undefined ? [] : [delay.cause] };
+    const cause = delay?.cause ?? (isInChain ? undefined : this.traceBacklog(problem));
+    return { ...(isInChain && { in_chain: true }), causes: cause === undefined ? [] : [cause] };
+  }
+
+  /** Consumers that kept working have no delay of their own, however long their backlog took. */
+  private traceBacklog({ evidence: { laggingQueue } }: FoundProblem): ProblemCause<Unworded> | undefined {
+    if (laggingQueue === undefined) return undefined;
+    const { chain } = this.facts.statements.addProblem(traceProblem(this.facts, { laggingQueue }));
+    return chain && summariseChain(chain);
   }
 
   private explainWait(

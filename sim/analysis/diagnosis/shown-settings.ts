@@ -5,8 +5,10 @@ import type { DamageFault } from '../result/damage-shares.ts';
 /** The settings that "Why" may show beside a key link. */
 export function listShownSettings(link: LinkFacts, links: readonly LinkFacts[]): readonly ChainSetting[] {
   // The size of the cluster only decides how many replicas a queue has if none of its own settings does.
+  // A refused promotion takes two defaults: one left the mirrors unsynchronised, and the other ruled them out.
   const own = link.settings.filter(
-    ({ key, line }, index) => index === 0 || (line !== null && key !== 'nodes'),
+    ({ key, line }, index) =>
+      index === 0 || key === 'ha-promote-on-shutdown' || (line !== null && key !== 'nodes'),
   );
   return [...own, ...chooseInherited(collectSettings(link, links))];
 }

@@ -60,9 +60,11 @@ export function traceDamage(
       faults: traced = [],
       identity,
       ...stated
-    } = findCauseOfPart(found, facts.statements, unroutable.explain);
+    } = findCauseOfPart(found, facts.statements, unroutable.explain, chain?.links ?? []);
     const links = (found.kind === 'chain' && found.chain?.links) || [];
-    const inChain = compareWithChain(part, { ...stated, identity }, chain, lead, faults);
+    const inChain = metOtherFault(part, links, chain)
+      ? undefined
+      : compareWithChain(part, { ...stated, identity }, chain, lead, faults);
     const cause = {
       ...stated,
       ...(outcome === 'lost' &&
@@ -177,6 +179,19 @@ function compareWithChain(
   if (isOfOthers) return undefined;
   const isStuck = outcome === 'stuck' || outcome === 'circling';
   return isStuck && queues.every((queue) => waitCause?.queues.includes(queue)) ? 'messages' : 'cause';
+}
+
+/** Calls time out in the same way whichever fault they meet, so only the steps tell their parts apart. */
+function metOtherFault(
+  { outcome }: DamagePart,
+  links: readonly LinkFacts[],
+  chain: FoundChain | undefined,
+): boolean {
+  if (outcome !== 'timed out') return false;
+  const [own, shown] = [links, chain?.links ?? []].map((each) =>
+    listStepLines(each.filter(({ key }) => key)),
+  );
+  return own!.join() !== shown!.join();
 }
 
 function listStepLines(links: readonly LinkFacts[]): readonly number[] {

@@ -61,7 +61,10 @@ function isUnhandledSplit({ waitCause }: LastingDamage): boolean {
 function isStrandedBySplit(damage: LastingDamage, { problems }: RunWithProblems): boolean {
   const splits = listWaitCauses(selectColumn(problems, 'ends')).filter(isUnhandledSplit);
   const ofSplits = damage.isStuck ? splits.flatMap(({ causeKinds }) => causeKinds) : [];
-  return splits.length > 0 && hasOnlyCauses(damage, ['onOtherSide', 'mirrorNeverConfirms', ...ofSplits]);
+  return (
+    splits.length > 0 &&
+    hasOnlyCauses(damage, ['onOtherSide', 'declaredTwice', 'mirrorNeverConfirms', ...ofSplits])
+  );
 }
 
 function hasOnlyCauses({ causeKinds }: LastingDamage, kinds: readonly string[]): boolean {

@@ -16,7 +16,7 @@ import type { OtherRuns, WorseRun } from './other-runs.ts';
 import type { HitServices } from './hit-services.ts';
 import type { DamageFault } from './damage-shares.ts';
 import type { RunProblem } from './problems.ts';
-import type { ChainSubject } from './diagnosis.ts';
+import type { ChainSubject, SplitBrain } from './diagnosis.ts';
 
 /** What every answer has: what happened, why, and what to do. */
 export interface Answer {
@@ -45,6 +45,10 @@ export interface RunAnswer extends Answer {
   readonly problems: readonly RunProblem[];
   /** The first 100 steps of `chaos` that did something other than a repair. */
   readonly faults: readonly DamageFault[];
+  /** Those of `faults` without which a rerun had the same problems. Absent unless a rerun has shown that. */
+  readonly unrelated_steps?: readonly DamageFault[];
+  /** The first period of each queue in which it had two leaders. Absent if there was none. */
+  readonly split_brains?: readonly SplitBrain[];
   /** The messages or the wait that `why` is about. Absent if it is about neither, as for redeliveries. */
   readonly lead?: ChainSubject;
   /** The causal chain that `why` shortens. Absent if there is no problem. */

@@ -109,6 +109,8 @@ export interface ChainSetting {
   /** Where it is written; both null for a default, and for a value from `--set`. */
   readonly file: string | null;
   readonly line: number | null;
+  /** Present if nothing in the scenario sets it. `since` is the RabbitMQ series that introduced this default. */
+  readonly default?: { readonly since?: string };
 }
 
 /** A setting, or the lack of one, that let the events of a chain do their damage. */

@@ -2,7 +2,7 @@
  * What went wrong in a run and why, as plain data without a sentence. Blame, the search for a fix and the ranking of
  * runs decide on this. Types only.
  */
-import type { Chain, ChainLink } from './chain.ts';
+import type { Chain, ChainLink, ChainSetting } from './chain.ts';
 import type { DamageFault } from './damage-shares.ts';
 import type { Rating } from './wait-cause-kind.ts';
 import type { RunProblem } from './problems.ts';
@@ -31,6 +31,21 @@ export interface RunDiagnosis extends ExplainedProblems<Unworded> {
   readonly gravity: Rating;
   /** The first 100 steps of `chaos` that did something other than a repair. */
   readonly faults: readonly DamageFault<Unworded>[];
+  /** Those of `faults` without which a rerun had the same problems. Absent unless a rerun has shown that. */
+  readonly unrelated_steps?: readonly DamageFault<Unworded>[];
+  /** The first period of each queue in which it had two leaders. Absent if there was none. */
+  readonly split_brains?: readonly SplitBrain[];
+}
+
+/** Two nodes served a queue of one name independently, as after a partition. */
+export interface SplitBrain {
+  readonly queue: string;
+  readonly leaders: readonly string[];
+  /** In seconds. `until` is null if it lasted to the end of the run. */
+  readonly from: number;
+  readonly until: number | null;
+  /** The setting `cluster_partition_handling`, if a promotion in a partition began it. */
+  readonly settings: readonly ChainSetting[];
 }
 
 export type FoundLink = ChainLink<Unworded>;

@@ -9,7 +9,8 @@ import type { DamageFault } from './damage-shares.ts';
 import type { HitServices } from './hit-services.ts';
 import type { LengthCell, LengthMap, LengthRow, RunOfMap } from './length-map.ts';
 import type { BadEnding, LongestOutage } from './measured-run.ts';
-import type { ProblemChange, RunProblem } from './problems.ts';
+import type { ProblemChange, RunProblem, SecondCause } from './problems.ts';
+import type { SplitBrain } from './diagnosis.ts';
 import type { ProofGap } from './proof.ts';
 import type { RecoveryPlan } from './recovery.ts';
 import type { Rating, RunResult, Verdict } from './result.ts';
@@ -116,6 +117,8 @@ export type JsonSeries = Readonly<Record<CountColumn | 'redelivered', readonly S
 export interface JsonAnswer {
   /** For one run: what went wrong, the worst first. */
   readonly problems?: readonly JsonProblem[];
+  /** For one run: the first period of each queue in which it had two leaders. Absent if there was none. */
+  readonly split_brains?: readonly SplitBrain[];
   /** For several runs, and for the tools: why it happened. */
   readonly why?: string;
   /** The recommended fix. Null if there is nothing to change, or if nothing is known to help. */
@@ -154,6 +157,8 @@ export interface JsonCause {
   readonly count?: number;
   readonly settings: readonly ChainSetting[];
   readonly faults: readonly DamageFault[];
+  /** For messages that were acknowledged too early: what lost them in a rerun with manual acknowledgements. */
+  readonly second_cause?: SecondCause;
   /** For `watership explain`. */
   readonly hazard?: string;
   readonly rule?: string;

@@ -78,6 +78,8 @@ export interface ProblemCause<Text = string> extends Pick<
   readonly without_confirms?: true;
   /** For duplicates: how often one of them was processed at most. Absent if the records do not tell them apart. */
   readonly processed_max?: number;
+  /** For messages that were acknowledged too early: what lost them in a rerun with manual acknowledgements. */
+  readonly second_cause?: SecondCause;
   readonly hazard?: string;
   readonly rule?: string;
   readonly queues?: readonly string[];
@@ -89,6 +91,12 @@ export interface ProblemCause<Text = string> extends Pick<
   readonly faults: readonly DamageFault<Text>[];
   /** True if the chain of "Why" states this cause, and all steps that led to it. */
   readonly in_chain?: true;
+}
+
+export interface SecondCause {
+  readonly hazard: string;
+  /** The messages that the same subscriber lost in that rerun, whatever their cause. */
+  readonly lost: number;
 }
 
 /** A problem in two runs, such as before and after a step of the advice. */

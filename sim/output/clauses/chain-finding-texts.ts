@@ -58,6 +58,8 @@ export const describeChainFinding = createDescriber<ChainFindingSubjects>({
   // Consumers.
   slowConsumers: (queue, consumers) =>
     `Messages reached queue "${queue}" faster than ${nameConsumers(consumers)} processed them`,
+  startingBacklog: (queue, messages, consumers) =>
+    `Queue "${queue}" began with a backlog of ${formatCounted(messages, 'message')}, which ${nameConsumers(consumers)} had to work off first`,
   stoppedConsumers: (consumers) => `The scenario stops ${nameConsumers(consumers)}`,
   noConsumer: (queue) => `No workload consumes queue "${queue}"`,
   testMessage: (queue) =>

@@ -67,8 +67,7 @@ export function describeReasons(
     return conditions.length > 0 && item(`At the end: ${conditions.join(' ')}`);
   };
   const options = { words: findPublisherWords(result), isSystem: isSystem(result.services), append };
-  const { why, chain, is_uneventful, problems, faults } = result.answer;
-  return describeWhy({ why: omitsUntraced ? '' : why, chain, is_uneventful, problems, faults }, options);
+  return describeWhy({ ...result.answer, ...(omitsUntraced && { why: '' }) }, options);
 }
 
 /** The advice, and then the caveats of the run and of the advice. `omitsRecovery` leaves only the part for next time. */

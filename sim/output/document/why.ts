@@ -1,6 +1,5 @@
 /** "Why", and the block of a run that is worse than the user's. */
 import type { WorseRun } from '../../analysis/result/other-runs.ts';
-import { formatMoment, list } from '../../text/phrases.ts';
 import { groupBySentence } from '../words/problem-words.ts';
 import { shortenWhy } from '../words/shorten-why.ts';
 import { readVocabulary, type Vocabulary } from '../words/vocabulary.ts';
@@ -11,6 +10,7 @@ import {
   type WhyBlock,
   type WhyBlocks,
 } from '../words/why-blocks.ts';
+import { describeSplitBrains, describeUnrelatedSteps } from '../words/why-remarks.ts';
 import { formatBlock } from '../fix-text/worded-advice.ts';
 import { type Blocks, flatten, item, only, prose, topic } from './blocks.ts';
 import type { Block, Medium, TimelineBlockEvent } from './document.ts';
@@ -19,7 +19,6 @@ import type { Block, Medium, TimelineBlockEvent } from './document.ts';
 const BLOCKS_MAX = { brief: 5, full: 40 };
 const LINE_CHARACTERS = 78;
 const TITLES_MAX = 6;
-const FAULTS_MAX = 2;
 
 export interface WhyOptions {
   readonly words?: Vocabulary;
@@ -30,8 +29,11 @@ export interface WhyOptions {
 
 export function describeWhy(answer: WhyAnswer, options: WhyOptions = {}): Block {
   const arrange = (most: number) => arrangeWhy(answer, most, options.isSystem ?? false, options.words);
+  const remarks = [...describeSplitBrains(answer), ...describeUnrelatedSteps(answer)].map((text) =>
+    item(text),
+  );
   const describe = (media: readonly Medium[], why: WhyBlocks, describeOne = describeBriefly): Block =>
-    only(media, why.blocks.map(describeOne), describeRest(why), options.append?.(why.blocks));
+    only(media, why.blocks.map(describeOne), describeRest(why), remarks, options.append?.(why.blocks));
   const whole = arrange(BLOCKS_MAX.full);
   return topic(
     'Why',
@@ -95,23 +97,15 @@ function listKeys(problems: WhyBlock['problems']): readonly string[] {
   return problems.map(({ key }) => key);
 }
 
-function describeRest({ rest, otherFaults }: WhyBlocks): Blocks {
+function describeRest({ rest }: WhyBlocks): Blocks {
   const titles = rest.flatMap((block) => block.titles);
   const more = titles.length > TITLES_MAX ? [`and ${titles.length - TITLES_MAX} more`] : [];
-  const moments = list([...new Set(otherFaults.map(({ time }) => formatMoment(time)))].slice(0, TITLES_MAX));
-  const steps =
-    otherFaults.length > TITLES_MAX ? `${otherFaults.length} other steps` : `the steps at ${moments}`;
-  return [
+  return (
     titles.length > 0 && {
       ...item(`Also, with causes in --details: ${[...titles.slice(0, TITLES_MAX), ...more].join('; ')}.`),
       problems: listKeys(rest.flatMap(({ problems }) => problems)),
-    },
-    otherFaults.length > FAULTS_MAX
-      ? item(`No record ties these problems to ${steps}.`)
-      : otherFaults.map(({ time, text }) =>
-          item(`No record ties these problems to the step at ${formatMoment(time)}: ${text}`),
-        ),
-  ];
+    }
+  );
 }
 
 /** The "Worse after …" topic, with the problems of that run. `rerun` is the block with its command, if any. */

@@ -47,7 +47,7 @@ export class NamedFaults {
    * Lists the faults that nothing has named yet. A fault is named if an earlier one has its line, and its time or text.
    * The line alone is not enough, because several steps can be written on one.
    */
-  listUnnamed(faults: readonly DamageFault[]): readonly DamageFault[] {
+  private listUnnamed(faults: readonly DamageFault[]): readonly DamageFault[] {
     const unnamed: DamageFault[] = [];
     for (const fault of faults.toSorted((a, b) => a.time - b.time)) {
       const { line, time, text } = fault;

@@ -7,14 +7,14 @@ import type { Vocabulary } from './vocabulary.ts';
 import type { WhyBlock, WhyBlocks } from './why-blocks.ts';
 
 /**
- * Leaves out redeliveries that fail no check, the causes of planned downtime, and the short parts of a wait that no
- * record explains. Waits that only echo an earlier one share a line.
+ * Leaves out redeliveries that neither fail a check nor are a step's only effect, the causes of planned downtime, and
+ * the short parts of a wait that no record explains. Waits that only echo an earlier one share a line.
  */
 export function shortenWhy(why: WhyBlocks, words?: Vocabulary): WhyBlocks {
   const all = [...why.blocks, ...why.rest];
   const echoes = all.filter((block, nth) => isEcho(block, why.blocks.slice(0, nth)));
   const isKept = (block: WhyBlock): boolean =>
-    !echoes.includes(block) && !hasOnly(block, ({ kind }) => kind === 'redelivered');
+    !echoes.includes(block) && (block.isOnlyEffect ?? !hasOnly(block, ({ kind }) => kind === 'redelivered'));
   const problems = echoes.flatMap((block) => block.problems);
   const titles = stateProblems(problems, { words, namesHeirs: true }).map(
     (title) => `${title}, mostly for the same reason`,
@@ -24,7 +24,6 @@ export function shortenWhy(why: WhyBlocks, words?: Vocabulary): WhyBlocks {
     block.problems.some((each) => problems[0] && isNear(problems[0], each)),
   );
   return {
-    ...why,
     blocks: echoes.length === 0 ? blocks : blocks.toSpliced(place + 1, 0, { problems, titles, lines: [] }),
     rest: why.rest.filter(isKept),
   };

@@ -3,7 +3,7 @@ import type { RunProblem } from '../../analysis/result/problems.ts';
 import type { WaitPart } from '../../analysis/result/wait-parts.ts';
 import { measureWait } from '../../analysis/result/waits.ts';
 import { formatInSeconds, formatMoment, formatNumber } from '../../text/phrases.ts';
-import { findLine } from './why-lines.ts';
+import { findLine, markDefault } from './why-lines.ts';
 
 export interface WaitLines {
   /** Their lengths add up to that of the longest wait. */
@@ -107,5 +107,5 @@ export function describeWaitParts(
 function formatPart({ text, settings: [setting] }: WaitPart, namesLine: boolean): string {
   // A framework's key that is not set is left out, because it does not show the length of its timer.
   if (setting === undefined || setting.value === 'none') return text;
-  return `${text} (${setting.key}: ${setting.value}${findLine(setting) === null || !namesLine ? '' : `, line ${setting.line}`})`;
+  return `${text} (${setting.key}: ${setting.value}${markDefault(setting)}${findLine(setting) === null || !namesLine ? '' : `, line ${setting.line}`})`;
 }

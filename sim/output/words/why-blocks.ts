@@ -11,6 +11,7 @@ import {
   type RunProblem,
   needsCause,
 } from '../../analysis/result/problems.ts';
+import { listBlamedLines } from '../../analysis/diagnosis/blamed-lines.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { measureWait } from '../../analysis/result/waits.ts';
 import { formatDuplicateSize } from './duplicate-size.ts';
@@ -19,7 +20,7 @@ import { formatMoment, formatNumber, list } from '../../text/phrases.ts';
 import { type ProblemFormat, stateProblems } from './problem-words.ts';
 import { describeWaitParts, haveAlikeParts, saysMoreThanLanes, type WaitLines } from './wait-lines.ts';
 import type { Vocabulary } from './vocabulary.ts';
-import { formatCause, listWhyLines, type WhyLine } from './why-lines.ts';
+import { describeSecondCause, formatCause, listWhyLines, type WhyLine } from './why-lines.ts';
 
 export interface WhyBlock {
   readonly problems: readonly RunProblem[];
@@ -28,6 +29,8 @@ export interface WhyBlock {
   readonly lines: readonly WhyLine[];
   /** Present if its dated lines are the chain of the headline. */
   readonly isLead?: true;
+  /** Present if it explains redeliveries that are all that some step did. */
+  readonly isOnlyEffect?: true;
   /** The parts of the wait that it explains. */
   readonly wait?: WaitLines | undefined;
 }
@@ -37,13 +40,11 @@ export interface WhyBlocks {
   readonly blocks: readonly WhyBlock[];
   /** The blocks for which there was no room. */
   readonly rest: readonly WhyBlock[];
-  /** With several faults: those that no block names. */
-  readonly otherFaults: readonly DamageFault[];
 }
 
 /** A set of runs and a tool have only `why`. */
 export type WhyAnswer = Pick<RunAnswer, 'why' | 'chain' | 'is_uneventful'> &
-  Partial<Pick<RunAnswer, 'problems' | 'faults'>>;
+  Partial<Pick<RunAnswer, 'problems' | 'unrelated_steps' | 'split_brains'>>;
 
 const CAUSES_MAX = 3;
 const FAULT_LINES_MAX = 2;
@@ -58,8 +59,11 @@ export function arrangeWhy(
   words?: Vocabulary,
 ): WhyBlocks {
   const format = { words, namesHeirs: true };
-  const { problems = [], faults = [], chain, why, is_uneventful: isUneventful } = answer;
-  const shown = problems.filter((each) => needsCause(each) || isTelling(each, problems, isSystem));
+  const { problems = [], chain, why, is_uneventful: isUneventful } = answer;
+  const onlyEffects = problems.filter((each) => isOnlyEffect(each, answer));
+  const shown = problems.filter(
+    (each) => needsCause(each) || onlyEffects.includes(each) || isTelling(each, problems, isSystem),
+  );
   const hasLead = !isUneventful && (chain !== undefined || why !== '');
   const ofLead = new Set(hasLead ? selectLead(shown) : []);
   const named = new NamedFaults(hasLead ? chain : undefined);
@@ -83,15 +87,21 @@ export function arrangeWhy(
     : [];
   // A single block beyond the limit is shown too, because the line that lists the rest would take as much room.
   const count = groups.length === most + 1 && most > 0 ? groups.length : most;
-  const blocks = [...lead, ...groups.slice(0, count).map((each) => explainProblems(each, format, named))];
-  const rest = groups.slice(count).map((each) => explainProblems(each, format, named));
-  const hasSeveral = blocks.length > 0 && new Set(faults.map(({ line, text }) => `${line} ${text}`)).size > 1;
-  // A problem that is too small for a block can still be in the headline, so its faults are not called unrelated.
-  const minorFaults = problems
-    .filter((each) => !shown.includes(each) && each.kind !== 'redelivered')
-    .flatMap(({ causes }) => causes.flatMap((cause) => cause.faults));
-  const unrelated = faults.filter(({ line }) => minorFaults.every((each) => each.line !== line));
-  return { blocks, rest, otherFaults: hasSeveral ? named.listUnnamed(unrelated) : [] };
+  const others = groups.map((own): WhyBlock => ({
+    ...explainProblems(own, format, named),
+    ...(own.some((each) => onlyEffects.includes(each)) && { isOnlyEffect: true }),
+  }));
+  return { blocks: [...lead, ...others.slice(0, count)], rest: others.slice(count) };
+}
+
+/** True for substantial redeliveries that go back to a step on which no other block is blamed. */
+function isOnlyEffect(
+  { kind, substantial, causes }: RunProblem,
+  { chain, problems = [] }: WhyAnswer,
+): boolean {
+  if (kind !== 'redelivered' || !substantial) return false;
+  const blamed = listBlamedLines({ ...(chain && { chain }), problems: problems.filter(needsCause) });
+  return causes.some(({ faults }) => faults.length > 0 && faults.every(({ line }) => !blamed.has(line)));
 }
 
 /**
@@ -179,10 +189,13 @@ function createLead(
   );
   const others = further.flatMap(({ cause, problem }) => {
     const [title] = stateProblems([{ ...problem, size: cause.count!, heirs: [] }], format);
-    const faults = named.claim(cause.faults.slice(0, 1)).map(({ text }) => text);
+    const description = describeCause(cause);
+    const faults = named
+      .claim(cause.faults.slice(0, 1))
+      .flatMap(({ text }) => (description.includes(text) ? [] : text));
     return {
       moment: '',
-      text: `${title} for another reason: ${[...faults, describeCause(cause)].join(' ')}`,
+      text: `${title} for another reason: ${[...faults, description].join(' ')}`,
     };
   });
   const joined = problems.filter(({ in_chain: inChain }) => !inChain);
@@ -194,6 +207,10 @@ function createLead(
     ...problems.flatMap(({ causes }) => causes.flatMap(({ faults }) => faults)),
     ...problems.flatMap(listPartFaults),
   ]);
+  const ofReruns = problems
+    .flatMap(({ causes }) => causes.filter((cause) => cause.in_chain ?? named.isStated(cause)))
+    .flatMap(describeSecondCause)
+    .map((text) => ({ moment: '', text }));
   const remarks =
     ofFaults.length > FAULT_LINES_MAX
       ? [
@@ -212,7 +229,13 @@ function createLead(
     problems,
     isLead: true,
     titles: hasTitles ? titles : [],
-    lines: [...opening, ...ofJoined, ...others, ...remarks.map((text) => ({ moment: '', text }))],
+    lines: omitRepeats([
+      ...opening,
+      ...ofReruns,
+      ...ofJoined,
+      ...others,
+      ...remarks.map((text) => ({ moment: '', text })),
+    ]),
     wait: waits.length > 0 && !isAllPlanned(waits[0]!) ? describeWaitParts(waits, named.timers) : undefined,
   };
 }
@@ -245,13 +268,21 @@ export function explainProblems(
   return {
     problems,
     titles: stateProblems(problems, format).map((title, nth) => (nth === 0 ? title + qualify(first) : title)),
-    lines: [
+    lines: omitRepeats([
       ...selectFaults(faults, first).map(({ time, text }) => ({ moment: formatMoment(time), text })),
-      // A cause is left out if it only repeats the sentence of a step.
-      ...lines.filter(({ text }) => !faults.some((fault) => fault.text === text)),
-    ],
+      ...lines,
+    ]),
     wait: hasParts && !isAllPlanned(first) ? describeWaitParts(problems, named.timers) : undefined,
   };
+}
+
+/** A cause can begin with the sentence of a step or of another cause, which its block has then stated already. */
+function omitRepeats(lines: readonly WhyLine[]): readonly WhyLine[] {
+  return lines.flatMap((line, nth) => {
+    const earlier = lines.slice(0, nth).find(({ text }) => line.moment === '' && line.text.startsWith(text));
+    const text = line.text.slice(earlier?.text.length).trimStart();
+    return text === '' ? [] : { ...line, text };
+  });
 }
 
 /**

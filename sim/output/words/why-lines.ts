@@ -3,7 +3,8 @@
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { Attribution, Chain, ChainLink, ChainSetting } from '../../analysis/result/chain.ts';
 import type { ProblemCause } from '../../analysis/result/problems.ts';
-import { formatMoment, formatNumber, list } from '../../text/phrases.ts';
+import { getHazard } from '../../catalog/rules/registry.ts';
+import { formatCounted, formatMoment, formatNumber, list } from '../../text/phrases.ts';
 import { listShownLinks } from '../../analysis/causes/chain/shorten.ts';
 import { listShownSettings } from '../../analysis/diagnosis/shown-settings.ts';
 
@@ -71,11 +72,24 @@ function describeExtent({ share }: Chain): readonly string[] {
 }
 
 /** Words a cause, preceded by the event that decided it if that reads differently. */
-export function formatCause(cause: Pick<ProblemCause, 'text' | 'settings' | 'decided_by'>): string {
+export function formatCause(
+  cause: Pick<ProblemCause, 'text' | 'settings' | 'decided_by' | 'second_cause'>,
+): string {
   const sentences = [cause.decided_by ?? [], cause]
     .flat()
     .map((each) => (each.text === '' ? NO_LINKS : appendSettings(each, each.settings)));
-  return [...new Set(sentences)].join(' ');
+  return [...new Set(sentences), ...describeSecondCause(cause)].join(' ');
+}
+
+/** One sentence if a rerun has shown a second cause, and otherwise none. */
+export function describeSecondCause({
+  second_cause: second,
+}: Pick<ProblemCause, 'second_cause'>): readonly string[] {
+  if (second === undefined) return [];
+  const { id, title } = getHazard(second.hazard);
+  return [
+    `Manual acknowledgements alone would not have saved them. A rerun with them lost ${formatCounted(second.lost, 'message')}: ${title[0]!.toLowerCase()}${title.slice(1)} (${id}).`,
+  ];
 }
 
 /** Such as `(prefetch: 10, concurrency: 2, line 8)`. Only the scenario's own file gives a setting a line. */
@@ -129,18 +143,25 @@ function describeAttribution({ links, complete, attribution }: Chain): readonly 
   }
 }
 
-function nameSteps(steps: Attribution['steps']): string {
+export function nameSteps(steps: Attribution['steps']): string {
   const moments = [...new Set(steps.map(({ time }) => formatMoment(time)))];
   if (moments.length > MOMENTS_MAX) return `the steps from ${moments[0]} to ${moments.at(-1)}`;
   return `the ${steps.length === 1 ? 'step' : 'steps'} at ${list(moments)}`;
 }
 
-function formatSetting({ key, value, line }: ChainSetting): string {
+/** Such as ` by default since RabbitMQ 4.0`. Empty unless the setting is known to have its default. */
+export function markDefault({ default: byDefault }: Pick<ChainSetting, 'default'>): string {
+  if (byDefault === undefined) return '';
+  return ` by default${byDefault.since === undefined ? '' : ` since RabbitMQ ${byDefault.since}`}`;
+}
+
+function formatSetting(setting: ChainSetting): string {
+  const { key, value, line } = setting;
   if (key === 'cluster_partition_handling') {
     if (value.startsWith('pause_')) return value;
     // A written `ignore` or `autoheal` is left out, because the sentence already names it.
     if (line !== null) return '';
   }
   // For nested YAML only the key is shown, because its line number says more than a dump.
-  return /^[[{].*\{ /.test(value) ? key : `${key}: ${value || '""'}`;
+  return /^[[{].*\{ /.test(value) ? key : `${key}: ${value || '""'}${markDefault(setting)}`;
 }

@@ -18,6 +18,7 @@ import { isSecretPath, maskSetting, type SecretTest } from '../redaction/passwor
 import { ReadHeaders } from '../redaction/read-headers.ts';
 import { findHeaderName } from '../redaction/table-entries.ts';
 import { formatFlowValue } from '../text/flow-text.ts';
+import { findDefault, type SettingDefault } from './setting-defaults.ts';
 import { ScenarioQueueSettings } from './queue-settings.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../workload-clients.ts';
 import { readScenarioDocument } from '../spelling/normalise.ts';
@@ -36,6 +37,7 @@ export type LocateSetting = (cited: CitedSetting) => {
   readonly value: string;
   readonly file: string | null;
   readonly line: number | null;
+  readonly default?: SettingDefault;
 };
 
 /** Keys about nodes that a scenario has at its top level. */
@@ -106,7 +108,12 @@ class SettingPlaces {
       line: null,
     };
     const isVaried = Object.keys(this.scenario.matrix).some((varied) => varied.endsWith(key));
-    if (written === undefined) return { ...unwritten, ...this.findInCommands(cited) };
+    if (written === undefined) {
+      const workload = path?.[0] === 'workloads' ? this.read(path.slice(0, 3)) : undefined;
+      const byDefault =
+        isVaried || cited.value === '' ? undefined : findDefault(this.scenario, cited, workload);
+      return { ...unwritten, ...this.findInCommands(cited), ...(byDefault && { default: byDefault }) };
+    }
     if (isVaried) return unwritten;
     const { file, line } = locatePath(document, written, 'value');
     if (file !== document.file) return unwritten;

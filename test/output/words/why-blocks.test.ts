@@ -61,21 +61,10 @@ test('a wait that names a minor fault also names the main one, although an earli
   expect(listMoments(1, 2)).toContain('0:05');
 });
 
-test('with several faults, one that no problem goes back to is named too', () => {
-  const { otherFaults } = runPipelines(
-    '  - { at: 5s, freeze_client: a, for: 20s }\n  - { at: 40s, reset: [b] }',
-  );
-  expect(otherFaults).toMatchObject([{ time: 40 }]);
-});
-
-test('a problem without room is still listed, and its fault is not called harmless', () => {
+test('a problem without room is still listed', () => {
   const chaos = '  - { at: 5s, freeze_client: a, for: 30s }\n  - { at: 20s, crash: c, for: 15s }';
-  const { keys, rest, otherFaults } = runPipelines(chaos, 0);
-  expect([keys, rest.map(({ titles }) => titles), otherFaults]).toEqual([
-    [['wait:a']],
-    [['"c" waited 15 s']],
-    [],
-  ]);
+  const { keys, rest } = runPipelines(chaos, 0);
+  expect([keys, rest.map(({ titles }) => titles)]).toEqual([[['wait:a']], [['"c" waited 15 s']]]);
 });
 
 test('redeliveries with the cause of the chain are counted in all its queues', () => {
@@ -97,7 +86,7 @@ test('on the first screen, a wait that echoes an earlier one loses its parts, an
     const moved = parts!.map((part) => ({ ...part, from: part.from + shift, until: part.until + shift }));
     return { problems: [{ ...problem, service, parts: moved }], titles: [service], lines: [], wait };
   };
-  const why = shortenWhy({ blocks: [copy('a', 0), copy('b', 60), copy('c', 3)], rest: [], otherFaults: [] });
+  const why = shortenWhy({ blocks: [copy('a', 0), copy('b', 60), copy('c', 3)], rest: [] });
   expect(why.blocks.map((block) => [block.titles[0], block.wait !== undefined])).toEqual([
     ['a', true],
     [expect.stringMatching(/^"c" waited/), false],

@@ -95,6 +95,18 @@ export class Conditions {
     return addRemark(end, { kind: 'no_prefetch_limit', consumers: unlimited });
   }
 
+  /** The broker's record of a delivery that never arrived does not cite the setting of its consumer. */
+  addAckMode(end: Explanation, queues: readonly string[]): Explanation {
+    if (end.chain?.dependsOn !== 'ack' || end.record?.settings.some(({ key }) => key === 'ack')) return end;
+    const consumers = this.scenario.workloads
+      .filter(isSubscriber)
+      .filter(
+        (each) => each.ack === 'auto' && getWorkloadQueues(each).some((queue) => queues.includes(queue)),
+      )
+      .map(({ name }) => name);
+    return { ...end, sizedBy: listKeys(consumers, ['ack']) };
+  }
+
   private findFailedBatch(known: readonly LoggedRecord[]): readonly Explanation[] {
     const failure = known.find(({ type, causes }) => type === handlerFailed && causes.length === 0);
     if (failure === undefined) return [];

@@ -14,6 +14,7 @@ import {
   type TracedProblem,
   traceProblem,
   traceJobs,
+  traceTimeouts,
   type TracingFacts,
   listShares,
   sumMessages,
@@ -127,10 +128,12 @@ function splitJobs(
   // Messages for which the ledger has no cause are explained by the record that ended their job.
   const byEnding = groupBy(
     groups,
-    ({ reason, queue, publishers }) => `${reason} ${queue || publishers.join()}`,
+    ({ reason, queue, publishers }) => `${reason} ${(reason !== 'timed_out' && queue) || publishers.join()}`,
   );
   const others = [...byEnding.values()].flatMap((own) => {
     const explained = countShares(listShares(facts, own));
+    const timeouts = explained === 0 ? traceTimeouts(facts, own[0]!) : [];
+    if (timeouts.length > 0) return timeouts.map((traced) => create(own, traced.messages, () => traced));
     const messages = countMessages(own) - explained;
     const trace = () =>
       explained === 0

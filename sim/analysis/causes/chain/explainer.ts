@@ -26,6 +26,7 @@ import { listKeys } from './conclusions.ts';
 import { HoldUpTracer } from './hold-ups.ts';
 import { explainLineageBreak } from './lineage-breaks.ts';
 import { type ProblemPeriod, PartitionTracer } from './partition-course.ts';
+import { PaceExplainer } from './pace.ts';
 import { StepIndex } from './steps.ts';
 import { type Explanation, getCauses, listEntryRecords, type Reason } from '../evidence/explanation.ts';
 import { listOutages } from '../evidence/explanation-source.ts';
@@ -78,6 +79,7 @@ export class Explainer {
       reasons && new WaitExplainer(history, reasons.obstacles),
       scenario.workloads,
       performed.durationUs,
+      new PaceExplainer(history, scenario),
     );
     this.jobs = new JobTracer(
       history,
@@ -164,7 +166,10 @@ export class Explainer {
   ): TracedChain {
     if (explanation === undefined) return NO_CHAIN;
     const end = citeDependency(
-      this.linkToConsumers(this.linkToAlarm(explanation, publishers), queues[0]),
+      this.linkToConsumers(
+        this.linkToAlarm(this.conditions.addAckMode(explanation, queues), publishers),
+        queues[0],
+      ),
       publishers,
       queues[0],
     );
@@ -238,7 +243,8 @@ export class Explainer {
   isStrandedBySplit(group: JobGroup): boolean {
     // Circling jobs count too: a failed message is circling even if nobody gets the other side's copy.
     if (group.reason !== 'stalled' && group.reason !== 'circling') return false;
-    return this.jobs.findEnd({ ...group, reason: 'stalled' }, {})?.kind === 'onOtherSide';
+    const { kind } = this.jobs.findEnd({ ...group, reason: 'stalled' }, {}) ?? {};
+    return kind === 'onOtherSide' || kind === 'declaredTwice';
   }
 
   /**
@@ -464,7 +470,7 @@ function areOutagesLinked(end: Explanation, history: History): boolean {
 
 function citeDependency(end: Explanation, publishers: readonly string[], queue = ''): Explanation {
   const key = end.chain?.dependsOn;
-  if (key === undefined || key === 'prefetch') return end;
+  if (key === undefined || key === 'prefetch' || key === 'ack') return end;
   if (end.record?.settings.some((cited) => cited.key === key)) return end;
   if (key === 'via') return { ...end, written: listKeys(publishers, [key]) };
   return {

@@ -12,9 +12,8 @@ import type { WaitExplainer } from './wait-explainer.ts';
 import type { Explanation, Reason } from '../evidence/explanation.ts';
 import { SECOND_US } from '../../../time.ts';
 import { isOriginator } from '../../../scenario/workload-roles.ts';
-import { createOrigin, listKeys } from './conclusions.ts';
+import type { PaceExplainer } from './pace.ts';
 import { findWorkloadName } from '../../result/client-names.ts';
-import { conclude } from '../evidence/chain-finding.ts';
 
 /** Messages that were due one after another, and were never sent. */
 interface UnsentEpisode extends Span {
@@ -32,6 +31,7 @@ export class HoldUpTracer {
     private readonly obstacles: WaitExplainer | null,
     private readonly workloads: readonly Workload[],
     private readonly endUs: number,
+    readonly pace: PaceExplainer,
   ) {}
 
   /** What kept publishers from sending in the episode. */
@@ -74,7 +74,7 @@ export class HoldUpTracer {
       .filter((each) => getWorkloadQueues(each).includes(queue))
       .map(({ name }) => name);
     const subject = { reason: 'draining', queue, consumers, from: 0 } as const;
-    return this.findHoldUp(consumers, queue, 'relief', 0, this.endUs) ?? blamePace(subject);
+    return this.findHoldUp(consumers, queue, 'relief', 0, this.endUs) ?? this.pace.explain(subject);
   }
 
   /** What held up a message during this period. `wasBusy` is true if the consumers worked through most of it. */
@@ -84,7 +84,7 @@ export class HoldUpTracer {
     { fromUs, untilUs }: Span,
     wasBusy: boolean,
   ): Explanation | null {
-    if (wasBusy) return blamePace({ reason: 'draining', queue, consumers, from: fromUs / SECOND_US });
+    if (wasBusy) return this.pace.explain({ reason: 'draining', queue, consumers, from: fromUs / SECOND_US });
     return (
       this.findHoldUp(consumers, queue, 'relief', fromUs, untilUs) ??
       this.findHoldUp(consumers, queue, 'delivery', fromUs, untilUs)
@@ -125,12 +125,4 @@ export class HoldUpTracer {
     const period = { workloads, queue, wants, fromUs, untilUs, isLasting: false, unsent, targets };
     return this.obstacles?.explain(period) ?? null;
   }
-}
-
-/** Explains a backlog by the speed of its consumers. */
-export function blamePace(group: Pick<JobGroup, 'reason' | 'queue' | 'from' | 'consumers'>): Explanation {
-  const { queue, consumers } = group;
-
-  const written = listKeys(consumers, ['processing_time', 'prefetch', 'concurrency', 'start']);
-  return createOrigin(group, conclude('slowConsumers', queue, consumers), { written });
 }

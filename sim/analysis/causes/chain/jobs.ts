@@ -10,6 +10,7 @@ import { findBinEndUs } from '../../facts/jobs/publish-clock.ts';
 import type { LineageBreak } from '../../facts/jobs/lineage.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
+import type { Span } from '../../facts/cluster/spans.ts';
 import type { MessageSet } from '../../facts/cluster/message-set.ts';
 import { listOwnRecords } from '../evidence/own-records.ts';
 import type { JobGroup, JobReason } from '../../result/work.ts';
@@ -18,7 +19,7 @@ import { findRecords } from '../evidence/trace.ts';
 import { type ConfirmLatencyLookup, explainConfirmWindow } from './confirm-window.ts';
 import { explainFailedCalls, explainLostReplies } from './lost-replies.ts';
 import { createOrigin, listKeys } from './conclusions.ts';
-import { blamePace, type HoldUpTracer, type PublisherLeads } from './hold-ups.ts';
+import type { HoldUpTracer, PublisherLeads } from './hold-ups.ts';
 import { JobRecords, matchWorkloads } from './job-records.ts';
 import { explainMissingRoute } from './unrouted-jobs.ts';
 import { SECOND_US } from '../../../time.ts';
@@ -121,10 +122,12 @@ export class JobTracer {
           written: listKeys([queue], ['x-message-ttl'], 'queue'),
         });
       case 'growing':
-        return blamePace(group);
+        return holdUps.pace.explain(group);
       case 'draining':
-        if (leads.isOnlySlow) return blamePace(group);
-        return holdUps.findHoldUp(consumers, queue, 'relief', fromUs, this.endUs) ?? blamePace(group);
+        if (leads.isOnlySlow) return holdUps.pace.explain(group);
+        return (
+          holdUps.findHoldUp(consumers, queue, 'relief', fromUs, this.endUs) ?? holdUps.pace.explain(group)
+        );
       case 'stalled':
         return (
           holdUps.findHoldUp(consumers, queue, 'relief', this.endUs - 1, this.endUs) ??
@@ -137,7 +140,7 @@ export class JobTracer {
             records.find([messages.nacked], matchWorkloads(publishers)),
         );
       case 'timed_out':
-        return this.findTimeout(publishers, records);
+        return this.findTimeout(publishers, records, leads.episode);
       case 'unsent':
         return (
           holdUps.findUnsent(group, leads) ??
@@ -262,13 +265,22 @@ export class JobTracer {
     });
   }
 
-  /** A caller knows its timeout, but not why the reply was late. */
-  private findTimeout(callers: readonly string[], records: JobRecords): Explanation | null {
+  /** A caller knows its timeout, but not why the reply was late. `episode` is when the calls in question were made. */
+  private findTimeout(callers: readonly string[], records: JobRecords, episode?: Span): Explanation | null {
     const record = records.find([callTimedOut], matchWorkloads(callers));
     if (record === undefined) return null;
-    const holdUp = this.holdUps.findHoldUp(callers, '', 'reply', record.timeUs - 1, record.untilUs);
+    const timeoutUs = Math.max(
+      0,
+      ...this.findWorkloads(callers).map((each) => (isCaller(each) && each.timeoutUs) || 0),
+    );
+    const timeUs = episode ? episode.fromUs + timeoutUs : record.timeUs;
+    const { fromUs, untilUs } = episode
+      ? { fromUs: episode.fromUs, untilUs: Math.max(timeUs, episode.untilUs) }
+      : { fromUs: timeUs - 1, untilUs: record.untilUs };
+    const holdUp = this.holdUps.findHoldUp(callers, '', 'reply', fromUs, untilUs);
     const end = {
       ...records.endWith(record)!,
+      timeUs,
       causes: listEntryRecords(holdUp),
       ...(holdUp?.isUnavailable && { condition: holdUp }),
       written: listKeys(

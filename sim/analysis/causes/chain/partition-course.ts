@@ -15,6 +15,7 @@ import type { LinkRole } from '../../result/chain.ts';
 import type { Leadership, LostPeer, OutageFact, StepFact } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord, SettingCitation } from '../../facts/cluster/record-log.ts';
+import { servesOwnSide } from '../../facts/cluster/split-brains.ts';
 import type { RecordedWait } from '../../facts/cluster/wait-history.ts';
 import { type Explanation, listRecords } from '../evidence/explanation.ts';
 import { findRecords, listAncestors } from '../evidence/trace.ts';
@@ -198,21 +199,13 @@ export class PartitionTracer {
     };
   }
 
-  /** A leader that is frozen, or is about to pause, does not serve a side of its own. */
   private isSplitBrain(queue: string, { node: promoted, former, timeUs }: Leadership): boolean {
     const { history } = this;
-    const rival = history
-      .queue(queue)
-      .replicas.claimants.at(timeUs)
-      .find(({ node }) => node === former);
-    const serves = (name: string): boolean => {
-      const node = history.node(name);
-      return (
-        node.at(timeUs) === 'running' &&
-        node.outages.all.find(({ untilUs }) => untilUs > timeUs)?.how !== 'paused'
-      );
-    };
-    return rival !== undefined && serves(former) && serves(promoted);
+    const claimants = history.queue(queue).replicas.claimants.at(timeUs);
+    return (
+      claimants.some(({ node }) => node === former) &&
+      [former, promoted].every((node) => servesOwnSide(history, node, timeUs))
+    );
   }
 
   /** The last restart by autoheal, or the pause that the chain leads through. */

@@ -21,6 +21,7 @@ import { DECIDED_BY_LEDGER, type JobLeads } from './jobs.ts';
 import { findProblemLink, isRooted } from './shorten.ts';
 import { BURST_GAP_US, cutBursts } from '../../result/bursts.ts';
 import { type CauseShare, countDistinct, SAME_EVENT_US } from '../messages/cause-index.ts';
+import { divideTimeouts } from './timed-out-calls.ts';
 import { withholdTimers } from './timers.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { TracedChain } from './traced-chain.ts';
@@ -95,7 +96,7 @@ function traceLag({ explainer, subscribers, busy }: TracingFacts, queue: string)
 /** The chain behind the largest part of these jobs, with the number of messages that it explains. */
 function traceGroups(facts: TracingFacts, groups: readonly JobGroup[]): TracedProblem {
   const part = findLargestPart(facts, groups);
-  const traced = traceJobs(facts, part);
+  const [traced = traceJobs(facts, part)] = traceTimeouts(facts, part.group);
   if (traced.chain === undefined) return traced;
   const chain = addBursts(traced.chain, facts, groups);
   const lines = [part.cause?.fault?.line, ...chain.links.flatMap((link) => link.repeated_at ?? [])];
@@ -125,6 +126,18 @@ function traceGroups(facts: TracingFacts, groups: readonly JobGroup[]): TracedPr
     ...(isDated && { recurred_at: roundsUs.map((timeUs) => timeUs / SECOND_US) }),
   };
   return { ...traced, messages, chain: { ...chain, share } };
+}
+
+/** The calls that timed out, for each fault that they met. Empty for other jobs, and if all met the same. */
+export function traceTimeouts(
+  facts: TracingFacts,
+  group: JobGroup,
+): readonly (TracedProblem & { messages: number })[] {
+  const { explainer, workCells = [] } = facts;
+  return (explainer ? divideTimeouts(group, workCells, explainer) : []).map(({ chain, count, episode }) => {
+    const wait = findPublisherWait(facts, group, { episode });
+    return { cause: wait && traceWaitReason(wait), chain, messages: count };
+  });
 }
 
 /** More moments than this say no more than that the cause recurred. */

@@ -18,6 +18,7 @@ export interface ChainFindingSubjects {
 
   // Consumers.
   slowConsumers: [queue: string, consumers: NameList];
+  startingBacklog: [queue: string, messages: number, consumers: NameList];
   stoppedConsumers: [consumers: NameList];
   noConsumer: [queue: string];
   testMessage: [queue: string];

@@ -17,7 +17,13 @@ export interface PlaceInChain {
   /** A state that it presupposes, and that `chain/conditions.ts` looks for. */
   readonly condition?: 'lost_quorum' | 'earlier_lost_quorum' | 'empty_mirror' | 'lost_leader' | 'bottleneck';
   /** A setting that no record cites. The consumers' `prefetch` only sizes a burst. */
-  readonly dependsOn?: 'prefetch' | 'via' | 'confirm_timeout' | 'persistent' | 'ha-promote-on-shutdown';
+  readonly dependsOn?:
+    | 'prefetch'
+    | 'ack'
+    | 'via'
+    | 'confirm_timeout'
+    | 'persistent'
+    | 'ha-promote-on-shutdown';
   /** True if a connection that an alarm had blocked leaves these messages unread. */
   readonly mayFollowAlarm?: true;
   /**

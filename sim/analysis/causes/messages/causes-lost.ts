@@ -21,8 +21,7 @@ import { deadLetterUnrouted } from '../../../world/records/messages.ts';
 import type { IdRange } from './cause-index.ts';
 import { findUnsentCause } from './causes-stuck.ts';
 import { type Cause, lookUpCause, indexByKind, UNEXPLAINED } from './cause.ts';
-import { assumeDropped, type Decision, type Decisions, NO_DECISION } from '../../facts/messages/decisions.ts';
-import { findLaterDiscard } from './doomed-deliveries.ts';
+import { assumeDropped, type Decisions, NO_DECISION } from '../../facts/messages/decisions.ts';
 import { inAnyQueue } from './lost-in-any-queue.ts';
 import { inClassicQueues } from './lost-in-classic-queues.ts';
 import { inMqtt } from './lost-in-mqtt.ts';
@@ -169,7 +168,6 @@ export class LossCauses {
     const cause = getOrInsert(this.causes, key, () =>
       findLossCause({
         ...this.plainCase(range, endDecision),
-        decision: this.findDecisive(endDecision, copy),
         outageFromUs,
         nextDeletion,
         separation,
@@ -186,13 +184,6 @@ export class LossCauses {
     const isStoredElsewhere = range.copies.some((other) => other !== copy && isStored(other));
     const hasGoneOn = kind === 'dead_lettered' || (wasForwarded && isStoredElsewhere);
     return { cause, queue, endDecision, hasGoneOn };
-  }
-
-  /** An automatic acknowledgement is not a cause of a loss that a manual one would have shared. */
-  private findDecisive(endDecision: number, { flags }: RangeCopies): Decision | null {
-    const decision = this.decisions.at(endDecision);
-    if (decision?.kind !== 'finished' || !hasFlag(flags, CopyFlag.autoAck)) return decision;
-    return findLaterDiscard(decision, this.decisions, this.history) ?? decision;
   }
 
   /** What kept a copy from a queue that was deleted at another time: its node was down, or unreachable. */

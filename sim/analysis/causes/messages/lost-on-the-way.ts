@@ -161,6 +161,7 @@ export const onTheWay: LossCauseRows = [
   {
     kind: 'auto_acked',
     identity: ['queue'],
+    chain: { dependsOn: 'ack' },
     when: autoAcked,
     at: atLossOfRecipient,
     hazard: 'HAZ-20',

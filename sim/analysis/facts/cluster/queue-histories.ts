@@ -20,7 +20,7 @@ import type { LostPeers } from './lost-peers.ts';
 import type { NodeHistories } from './node-history.ts';
 import { type OnQueueChange, QueueHistory, type QueueLookup } from './queue-history.ts';
 import { QueueMembers } from './members.ts';
-import { watchHeldDeliveries, watchRareEvents, watchSynchronisations } from './watch-queue-disruptions.ts';
+import { watchDepths, watchRareEvents, watchSynchronisations } from './watch-queue-disruptions.ts';
 import { watchMembers, watchReplicaRoles } from './watch-replicas.ts';
 
 /** Reasons for which a queue ends when nobody uses it anymore. */
@@ -61,7 +61,7 @@ export class QueueHistories implements QueueLookup {
     this.watchEndsOfReplicas();
     watchRareEvents(journal, this, log);
     this.watchQueues();
-    watchHeldDeliveries(journal, this);
+    watchDepths(journal, this);
   }
 
   get(name: string): QueueHistory {

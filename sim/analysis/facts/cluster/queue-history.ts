@@ -78,6 +78,8 @@ export class QueueHistory {
   downSinceUs: number | null = null;
   /** The latest long period in which the leader had unacknowledged deliveries without a break, if any. */
   held: Span | null = null;
+  /** The most messages that the queue has held, ready or unacknowledged. */
+  depthMax = 0;
   /** Nodes on which a replica of a classic queue runs. */
   readonly runningOn = new Set<string>();
   /** Nodes with a replica that nobody finds any more: a new mirror took its place, or its record was deleted. */

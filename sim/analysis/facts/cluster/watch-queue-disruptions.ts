@@ -15,12 +15,14 @@ const HELD_LONG_US = 10_000_000;
 const CONSUMERS_LOST_MAX = 1_000;
 const CAUSE_CHANGES_MAX = 1_000;
 
-export function watchHeldDeliveries(journal: Journal, queues: QueueLookup): void {
+/** Notes how deep each queue got, and when its consumers last held deliveries for long. */
+export function watchDepths(journal: Journal, queues: QueueLookup): void {
   const open = new Map<number, { readonly span: Span; readonly before: Span | null }>();
-  journal.on(records.queueDepth, ({ timeUs, queue, unacknowledged }) => {
+  journal.on(records.queueDepth, ({ timeUs, queue, ready, unacknowledged }) => {
+    const history = queues.get(journal.text(queue));
+    history.depthMax = Math.max(history.depthMax, ready + unacknowledged);
     const openPeriod = open.get(queue);
     if (unacknowledged > 0 === (openPeriod !== undefined)) return;
-    const history = queues.get(journal.text(queue));
     if (openPeriod === undefined) {
       open.set(queue, {
         before: history.held,

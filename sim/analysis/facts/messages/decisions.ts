@@ -185,10 +185,6 @@ export class Decisions {
     return this.list[index - 1] ?? null;
   }
 
-  find(isMeant: (decision: Decision) => boolean): Decision | undefined {
-    return this.list.find(isMeant);
-  }
-
   /** The index of the decision to which a record belongs. */
   add(kind: DecisionKind, record: Decided): number {
     const { timeUs, node = NO_NAME, queue = NO_NAME, rule = -1, because = NO_RECORD } = record;

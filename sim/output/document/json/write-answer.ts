@@ -67,6 +67,7 @@ export function writeAnswer(answer: AnyAnswer, notes: readonly string[] = []): J
   ];
   return {
     ...(isOfRun ? { problems: writeProblems(answer) } : { why }),
+    ...(isOfRun && answer.split_brains && { split_brains: answer.split_brains }),
     do_this: advice && writeAdvice(advice),
     caveats: [...new Set(caveats.flatMap((text) => text || []))],
     ...(!isOfRun && answer.table && { table: answer.table }),
@@ -123,6 +124,7 @@ function writeCause({
   count,
   settings,
   faults,
+  second_cause: second,
   hazard,
   rule,
 }: ProblemCause): JsonCause {
@@ -132,6 +134,7 @@ function writeCause({
     ...(count !== undefined && { count }),
     settings: [...(before?.settings ?? []), ...settings],
     faults,
+    ...(second && { second_cause: second }),
     ...(hazard && hazard !== 'unexplained' && { hazard }),
     ...(rule && { rule }),
   };

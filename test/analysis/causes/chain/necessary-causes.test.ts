@@ -1,5 +1,5 @@
 /** Promise: a cause is one without which the damage would not occur. */
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { RunProblem } from '../../../../sim/analysis/result/problems.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { simulateResult } from '../../../language/one-run.ts';
@@ -8,28 +8,6 @@ const findProblem = ({ answer }: RunResult, key: string): RunProblem =>
   answer.problems.find((problem) => problem.key === key)!;
 const listCauseKinds = (result: RunResult, key: string): readonly string[] =>
   findProblem(result, key).causes.map(({ kind }) => kind);
-
-describe('automatic acknowledgements into a partition', () => {
-  const run = (stop: string, queue: string): RunResult =>
-    simulateResult(`rabbitmq: "3.12"
-nodes: [oak, elm, ash]
-cluster_partition_handling: autoheal
-net_ticktime: 20s
-queues: [{ name: ${queue}, declare_on: oak }]
-policies: [{ name: ha, pattern: mirrored, definition: { ha-mode: all } }]
-workloads:
-  - { name: till, publish: { routing_key: ${queue}, via: oak, rate: 1/s, stop: ${stop}, confirms: true } }
-  - { name: packer, consume: { queue: ${queue}, via: ash, ack: auto } }
-chaos: [{ at: 5s, partition: [oak], for: 45s }]`);
-
-  test.each(['60s', '15s'])('are no cause if autoheal discards that side (traffic until %s)', (stop) => {
-    expect(listCauseKinds(run(stop, 'mirrored'), 'lost:packer')).toEqual(['found_autoheal']);
-  });
-
-  test('are the cause if the queue would have kept the messages', () => {
-    expect(listCauseKinds(run('15s', 'single'), 'lost:packer')).toEqual(['found_auto_acked']);
-  });
-});
 
 test('the start order of pods is no cause for messages that went to a node without power', () => {
   const result = simulateResult(`rabbitmq: "3.13"

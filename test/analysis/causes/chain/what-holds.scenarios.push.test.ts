@@ -344,7 +344,7 @@ test('"At the end" does not repeat the stuck messages of the headline', () => {
   expect(screen).not.toMatch(/At the end: .* stuck/);
   // The partition is a part of the wait.
   expect(screen).toContain('goes back to the step at 0:10');
-  expect(screen).not.toContain('No record ties');
+  expect(screen).not.toContain('The same problems occur without');
 });
 
 test('"At the end" does not repeat the headline', () => {

@@ -147,7 +147,6 @@ chaos: [${steps}]`);
     expect(own).toMatchObject({ substantial: true, parts: [{ kind: 'alarm_cleared', fault: { time: 45 } }] });
     expect(inherited).toMatchObject({ follows: own!.key });
     expect(listTitles(result)).toContainEqual(expect.stringMatching(/^"till" waited 1\d s, from 0:4\d$/));
-    expect(arrangeWhy(result.answer, 5, false).otherFaults).toEqual([]);
   });
 
   test('is no gain of a fix that only makes it the longest', () => {

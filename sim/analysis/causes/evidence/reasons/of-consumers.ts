@@ -2,17 +2,22 @@
  * Consumers that get nothing. For example, a split-brain leaves a queue with two leaders. Its publishers feed one, and
  * its consumers wait at the other: `onOtherSide`.
  */
-import { capitalise, formatSubject } from '../../../../text/phrases.ts';
+import { capitalise, formatSubject, list } from '../../../../text/phrases.ts';
 import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import type { RouteFailure } from '../missing-route.ts';
 import type { QueueWithType } from '../queue-with-type.ts';
-import { defineReason } from './reason-row.ts';
+import { defineReason, NO_CITATION } from './reason-row.ts';
 
 export const reasonsOfConsumers = {
   onOtherSide: defineReason<{ queue: string }>({
     cites: ['HAZ-10', 'PAR-33'],
     say: ({ queue }) =>
       `New messages went to the leader of queue "${queue}" on one side, while the consumers waited on the other`,
+  }),
+  declaredTwice: defineReason<{ queue: string; nodes: readonly string[]; areClusters: boolean }>({
+    cites: ({ areClusters }) => (areClusters ? NO_CITATION : ['HAZ-10', 'PAR-33']),
+    say: ({ queue, nodes, areClusters }) =>
+      `There are separate queues named "${queue}" on ${list(nodes)}, which ${areClusters ? 'belong to different clusters' : 'could not reach each other'}. New messages went to one, while the consumers waited on another`,
   }),
   onForgottenNode: defineReason<{ queue: string; node: string }>({
     cites: ['HAZ-18', 'CLU-19'],
@@ -41,6 +46,8 @@ export const reasonsOfConsumers = {
   }),
   routeGone: defineReason<{ route: RouteFailure }>({
     cites: ['HAZ-1', 'BRK-10'],
+    covers: ({ route }) =>
+      route.kind === 'deleted' ? { kind: 'deletion', queue: route.queue.name } : undefined,
     say: ({ route }, { formatMissingRoute }) => formatMissingRoute(route),
   }),
   deletedUnderConsumer: defineReason<{ queue: string; node: string }>({

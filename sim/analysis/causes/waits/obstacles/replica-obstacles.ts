@@ -13,6 +13,7 @@ import { listLeadership } from '../../../facts/cluster/states.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import type { QueueWithType } from '../../evidence/queue-with-type.ts';
 import { createEnding, type WaitEnding } from '../../evidence/wait-ending.ts';
+import { listNamesakeObstacles } from './namesakes.ts';
 import { createReason, type WaitReason } from '../../evidence/wait-reason.ts';
 import { state } from '../../evidence/reasons/reason-table.ts';
 import type { AbsenceContext, AbsenceReasons } from './absence-reasons.ts';
@@ -321,11 +322,12 @@ export class ReplicaObstacles {
     );
   }
 
-  /** One obstacle for the time in which a classic queue had several leaders, from the promotion that split it. */
+  /** One obstacle for the time in which a queue had several leaders, since a promotion or a second declaration. */
   listSplitBrains(name: string, period: Span, isLasting: boolean): readonly WaitObstacle[] {
     const { history } = this;
     const queue = history.queue(name);
-    if (queue.type !== 'classic') return [];
+    const namesakes = listNamesakeObstacles(history, queue, period);
+    if (queue.type !== 'classic' || namesakes.length > 0) return namesakes;
     const spans = getOrInsert(this.splitBrains, name, () =>
       listLeadership(history, queue).filter(({ leaders }) => leaders.length > 1),
     ).filter((span) => measureOverlapUs(span, period) > 0);
