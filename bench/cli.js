@@ -39,6 +39,11 @@ const TASKS = {
     usage: 'SEED COUNT [--from N] [--results FILE]',
     purpose: 'Repeat each figure in the two tables of the advice for drawn incidents.',
   },
+  patched: {
+    entry: 'patched/main.ts',
+    usage: 'SEED COUNT [--results FILE] [--only systems|incidents]',
+    purpose: 'Apply the patch for drawn scenarios that fail their check, and check them again.',
+  },
   cures: {
     entry: 'cures/main.ts',
     usage: 'missed|claimed|rates [FILE...] [--draw SEED [--count N]] [--results FILE]',

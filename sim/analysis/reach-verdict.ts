@@ -24,6 +24,8 @@ import type { ChaosRow } from '../scenario/chaos/row-model.ts';
 import { type JudgedStep, judgeStep } from './setup-notes/step-outcomes.ts';
 import { findKnownGaps, selectDecidingGaps, withholdPass } from './known-gaps/known-gaps.ts';
 import type { KnownGap } from './notes/known-gap.ts';
+import { type Expectations, NOTHING_NAMED } from '../scenario/expect-model.ts';
+import { keepUpperLimits } from './checks/varied-limits.ts';
 
 /**
  * A failure that does not come from `expect`: a limit aborted the run, a fault waited for an event that never came, or
@@ -34,9 +36,19 @@ export type OtherFailure =
   | { readonly kind: 'never_started'; readonly row: ChaosRow }
   | { readonly kind: 'skipped'; readonly step: RunFacts['skippedSteps'][number] };
 
+/** How `watership test` judges a run, whether or not its scenario has `expect`. */
+export interface CheckJudgements {
+  /** As one of its seeds. */
+  readonly asWritten: JudgedRun;
+  /** As a run at another instant, for which only the upper limits and the rule for passing hold. */
+  readonly byLimits: JudgedRun;
+}
+
 export interface RunVerdict {
   /** Each expectation, and whether it held. */
   readonly judgement: JudgedRun;
+  /** Absent from a run that stops at its scorecard. */
+  readonly check?: CheckJudgements;
   readonly moreFailures: readonly OtherFailure[];
   /**
    * The limit that the diagnosis leads with: that of the run, or that of the trial of its routes if nothing is proven.
@@ -80,18 +92,28 @@ export function reachVerdict(
   const hasCoverage = scenario.expect !== null && limit === null;
   const { resources, exercisedRules: rules } = evidence;
   const knownGaps = findKnownGaps({ scenario: performedScenario, history, metrics, resources, notes, rules });
-  const deciding = hasCoverage ? selectDecidingGaps(scenario, knownGaps) : [];
-  const judged = withholdPass(judge(scenario.expect, evidence), scenario.expect, deciding);
-  const judgement = facts.routes.brokenOff ? keepProvenFailures(judged) : judged;
+  const listDeciding = (expect: Expectations | null) =>
+    limit === null ? selectDecidingGaps({ expect, workloads: scenario.workloads }, knownGaps) : [];
+  const judgeBy = (expect: Expectations | null): JudgedRun => {
+    const judged = withholdPass(judge(expect, evidence), expect, listDeciding(expect));
+    return facts.routes.brokenOff ? keepProvenFailures(judged) : judged;
+  };
+  const judgement = judgeBy(scenario.expect);
   const missedFaults = facts.brokenOff === null ? listMissedFaults(facts) : [];
   const hasProof =
     evidence.scorecard.lost + missedFaults.length > 0 || judgement.checked.some(({ held }) => !held);
 
   return {
     judgement,
+    ...(scenario.stopsAt !== 'scorecard' && {
+      check: {
+        asWritten: scenario.expect === null ? judgeBy(NOTHING_NAMED) : judgement,
+        byLimits: judgeBy(keepUpperLimits(scenario.expect ?? NOTHING_NAMED)),
+      },
+    }),
     moreFailures: limit === null ? missedFaults : [...missedFaults, locateLimit(facts, limit)],
     leadingLimit: facts.brokenOff ?? (hasProof ? null : limit),
-    proof: { ...proof, gaps: [...proof.gaps, ...deciding] },
+    proof: { ...proof, gaps: [...proof.gaps, ...listDeciding(scenario.expect)] },
     knownGaps,
     stepOutcomes: facts.steps.map((step) => judgeStep(step, scenario)),
     notes: [...notes, ...noteMissedSteps(facts)],

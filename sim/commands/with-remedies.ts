@@ -51,6 +51,8 @@ export function* searchInSteps(
     focusOnCell(run),
     (changed, seed) => runScenario(changed, { seed }),
     {
+      // The run of an added fault has steps and clients that the file lacks.
+      ...(run.basis?.findings.cell && { check: null }),
       ...options,
       onRecovery: onRecovery && ((plan) => onRecovery(describeRecoveryPlan(plan))),
     },

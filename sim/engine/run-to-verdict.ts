@@ -209,6 +209,7 @@ export class OpenRun<Run = unknown> {
         [Symbol.iterator]: outcomes.listRows.bind(outcomes),
       },
       judgement: verdict.judgement,
+      ...(verdict.check && { check: verdict.check }),
       ...(this.experiment.rehearsal && { rehearsal: this.experiment.rehearsal }),
       ...(listeners.stages && { stages: listeners.stages.close() }),
       ...(resourceSeries && { resourceSeries }),

@@ -11,6 +11,7 @@ import type { OutcomeSeries } from '../analysis/result/job-outcomes.ts';
 import type { PilotStages } from '../analysis/result/message-stage.ts';
 import type { JudgedRun } from '../analysis/checks/expectations.ts';
 import type { RunAnalysis } from '../analysis/analyse-run.ts';
+import type { CheckJudgements } from '../analysis/reach-verdict.ts';
 
 export interface SimulateOptions {
   /** Seed, a safe integer; the scenario's own seed if absent. */
@@ -76,6 +77,8 @@ export interface AnalysedRun extends RunAnalysis {
   /** Number of events that the engine executed. This measure of work is the same on every machine. */
   readonly events: number;
   readonly judgement: JudgedRun;
+  /** For the search for a fix, whose goal is the check. */
+  readonly check?: CheckJudgements;
 }
 
 /** What became of each message for each subscriber. The rows are made as they are read, as often as you like. */

@@ -22,8 +22,6 @@ type RunMaker = (scenario: Scenario, seed: number) => TriedRun;
 export interface FixFinderOptions extends FixSearchOptions {
   /** Returns the command that repeats the run with a change, for people to copy. */
   readonly command?: (reading: RereadOptions, seed?: number) => string;
-  /** Called before each trial with about the most runs that can follow it. */
-  readonly onRunsLeft?: (runs: number) => void;
   /** For Watership's own search, whose scenario has already been reduced to these representatives. */
   readonly representatives?: Representatives | undefined;
 }
@@ -45,12 +43,12 @@ export function findFixInSteps(
   makeRun: RunMaker,
   options: FixFinderOptions = {},
 ): Pausing<FoundFix | null> {
-  const { command = () => '', onRunsLeft, representatives } = options;
+  const { command = () => '', onProgress, representatives } = options;
   const createRunner = (searched: Scenario): ScenarioRunner => ({
     read: createReader(searched),
     run: (changed, seed = run.result.seed) => makeRun(changed, seed),
     command,
-    onRunsLeft,
+    onProgress,
     representatives,
   });
   return fixRun(scenario, run, { createRunner, keepQueues: keepOneOfEachClass }, options);

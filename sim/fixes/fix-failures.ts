@@ -1,8 +1,6 @@
 /** Searches for one fix with which a setup survives several failures. The caller sets up and judges each failure. */
 import { getOrInsert } from '../kernel/get-or-insert.ts';
-import { summedKinds } from '../analysis/result/problem-order.ts';
 import type { AnalysedResult } from '../analysis/result/result.ts';
-import type { RunTotals } from '../analysis/result/totals.ts';
 import type { ScorecardColumn } from '../analysis/scorecard/scorecard.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { tryIfValid } from './edits/change.ts';
@@ -12,10 +10,10 @@ import { adviseOnFix } from './advice/advise.ts';
 import { StepChooser } from './search/choose-steps.ts';
 import type { ChosenFix } from './search/choose-fix.ts';
 import { type FixCase, createCase } from './search/fix-case.ts';
-import { goalKinds } from './search/goals.ts';
+import { CHECK_LIMITS } from './search/goals.ts';
 import { listChoices } from './search/offers.ts';
 import { FixSearcher } from './search/searcher.ts';
-import { measureTotals, NO_PROBLEMS } from './search/sizes.ts';
+import { measureFailed } from './search/sizes.ts';
 import { listUndoMoves } from './search/undo.ts';
 import { createExtender } from './large-clusters/extend-edits.ts';
 import { SafetyGate } from './safety/safety-gate.ts';
@@ -28,7 +26,6 @@ import {
   type TriedRun,
   toRounds,
 } from './trials/trials.ts';
-import { findProblemColumn } from '../analysis/result/problem-column.ts';
 import type { AnalysedRounds } from '../runs/analysed-rounds.ts';
 import type { FoundAdvice } from './found-fix.ts';
 import { makeCaseSubject } from './trials/case-subject.ts';
@@ -96,21 +93,12 @@ export function* fixFailures<Run extends TriedRun>(
     meetsFailovers: true,
     proposed: listUndoMoves(worst, undo),
   });
-  const limits = goalKinds.map((kind) => ({
-    kind,
-    isTolerated: (size: number) => size === 0,
-    isPresent: true,
-    isExpected: true,
-  }));
+  const limits = CHECK_LIMITS;
+  const all = { limits, cases: [own, ...others], isBatch: true };
   const chooser = new StepChooser(searcher, { hardens: true });
-  yield* perform(chooser.fix(limits));
-  // A step for one failure can make another fail, so all are run again until none gets a further step.
-  for (let stepsBefore = -1; stepsBefore < chooser.steps.length;) {
-    stepsBefore = chooser.steps.length;
-    yield* perform(chooser.cover(limits, [own, ...others]));
-  }
+  yield* perform(chooser.meet([{ limits, cases: [own] }, all]));
   const choosing = new StepChooser(searcher, { base: chooser.plan, offer: listChoices });
-  if (allowsChoices) yield* perform(choosing.cover(limits, [own, ...others]));
+  if (allowsChoices) yield* perform(choosing.meet([all]));
   if (choosing.plan.length === 0) return null;
   const cases = {
     own,
@@ -119,6 +107,7 @@ export function* fixFailures<Run extends TriedRun>(
     others: others.slice(0, failed.length - 1),
     longer: [],
     failsElsewhere: false,
+    check: null,
   };
   const fix = {
     searcher,
@@ -157,21 +146,6 @@ function createFixer(scenario: Scenario, staged: Trial): (edits: Edits) => Scena
     getOrInsert(scenarioCache, identifyEdits(edits), () =>
       tryIfValid(() => reread(scenario, listChanges(omitFaults(extend(edits))))),
     );
-}
-
-function measureFailed(
-  result: AnalysedResult,
-  columns: readonly (ScorecardColumn | null)[],
-): Required<RunTotals> {
-  const sizes = { ...measureTotals(result), lost: result.scorecard.lost };
-  const failed = summedKinds.filter(
-    (kind) => sizes[kind] > 0 && columns.some((column) => column === findProblemColumn(kind)),
-  );
-  return {
-    ...NO_PROBLEMS,
-    ...Object.fromEntries(failed.map((kind) => [kind, sizes[kind]])),
-    expectations: Number(columns.length > 0 && failed.length === 0),
-  };
 }
 
 function* listSafeParts({ searcher, steps }: ChosenFix): Steps<readonly Edits[]> {

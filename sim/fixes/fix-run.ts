@@ -32,6 +32,7 @@ import { type Pausing, performSteps } from './trials/perform-steps.ts';
 import { type ScenarioRunner, type Steps, Trials, type TriedRun } from './trials/trials.ts';
 import type { FoundFix } from './found-fix.ts';
 import { listVariedRuns } from './advice/varied-runs.ts';
+import { type PlannedSeeds, planCheckSeeds } from '../runs/check-seeds.ts';
 
 type WrittenRun = Pick<FixContext, 'scenario' | 'run'> & {
   readonly runner: ScenarioRunner;
@@ -54,12 +55,19 @@ export function* fixRun(
   const reduction = runner.representatives ? null : yield* reduceScenario(scenario, run, present, tools);
   const recovery = yield* recoverRun({ scenario, run, runner, options }, reduction);
   if (recovery?.plan) options.onRecovery?.(recovery.plan);
-  const written = { scenario, run, runner, options: { ...options, hasRecovery: Boolean(recovery?.plan) } };
+  const { check = chooseCheck(scenario, options) } = options;
+  const hasRecovery = Boolean(recovery?.plan);
+  const written = { scenario, run, runner, options: { ...options, check, hasRecovery } };
   const context = reduction
     ? yield* searchReduced(written, reduction, limits)
     : yield* searchAsWritten(written, limits);
   const { trials } = context.fix.searcher;
   return { ...(yield* performSteps(measureFix(context), trials, runner)), recovery };
+}
+
+function chooseCheck(scenario: Scenario, { variationsMax }: FixSearchOptions): PlannedSeeds | null {
+  const isAlone = variationsMax === undefined && Object.keys(scenario.matrix).length === 0;
+  return isAlone ? planCheckSeeds(scenario) : null;
 }
 
 /** Plans the recovery. It only uses a reduction that has all queues, because a plan names those that it rescues. */
@@ -76,7 +84,7 @@ export function* recoverRun(
     return null;
   const trials = new Trials(scenario, run, runner.read, RECOVERY_EFFORT * effort, madeTrials);
   const steps = planRecovery(trials, runner.command, hasOwnGuesses(scenario) ? 'traffic' : 'nothing');
-  const planned = yield* performSteps(steps, trials, { ...runner, onRunsLeft: undefined });
+  const planned = yield* performSteps(steps, trials, { ...runner, onProgress: undefined });
   if (reduced === null || planned.plan === null) return planned;
   const set = [...reduced.changes!.map(formatChange), ...planned.plan.set];
   return { plan: { ...planned.plan, set, reduction: reduced.savings } };
@@ -92,6 +100,7 @@ function* searchAsWritten(
   const trials = new Trials(scenario, run, runner.read, effort, madeTrials);
   const steps = chooseFix(trials, new SafetyGate(trials, listFindings), {
     limits,
+    check: options.check ?? null,
     variationsMax: options.variationsMax,
     fullSize: toFullSize?.(trials),
     hardens: goal === 'hardening',
@@ -110,7 +119,10 @@ function* searchReduced(
   const extend = reduction.changes === null ? createExtender(reduction, written) : (edits: Edits) => edits;
   const trials = new Trials(scenario, run, runner.read, Infinity, options.madeTrials);
   const { fix } = yield* searchAsWritten(
-    { ...reduction, options },
+    {
+      ...reduction,
+      options: { ...options, check: options.check && { ...options.check, scenario: reduction.scenario } },
+    },
     scaleLimits(limits, run.result, reduction.run.result),
     (small) => ({
       limits,
@@ -120,8 +132,8 @@ function* searchReduced(
   const reduced = { ...reduction, extend };
   const plan = listPatchedMoves(fix);
   if (plan.length === 0) return { ...written, fix, reduced };
-  const quietly = { ...runner, onRunsLeft: () => runner.onRunsLeft?.(0) };
-  const confirmed = yield* performSteps(trials.test(extend(fix.searcher.complete(plan))), trials, quietly);
+  trials.progress = fix.searcher.trials.progress;
+  const confirmed = yield* performSteps(trials.test(extend(fix.searcher.complete(plan))), trials, runner);
   return confirmed === null || isWorse(run, confirmed.run)
     ? yield* searchAsWritten(written, limits)
     : { ...written, fix, reduced: { ...reduced, confirmed } };

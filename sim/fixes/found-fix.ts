@@ -6,7 +6,9 @@
 import type { Scenario } from '../scenario/model.ts';
 import type { AdviceDiff } from '../analysis/result/answer.ts';
 import type { AdviceStep, StepEffect, StepTable } from '../analysis/result/advice-steps.ts';
-import type { AnalysedResult } from '../analysis/result/result.ts';
+import type { JudgedCheck } from '../analysis/checks/judged-check.ts';
+import type { FaultVariation } from '../runs/fault-lengths.ts';
+import type { AnalysedResult, Verdict } from '../analysis/result/result.ts';
 import type { BeforeAndAfter, RunWithScorecard } from '../analysis/result/claim.ts';
 import type { CaseSubject } from './trials/case-subject.ts';
 import type { CatalogInstruction } from '../catalog/rules/instructions.ts';
@@ -48,6 +50,8 @@ export interface FoundAdvice extends FixScope {
   readonly patch: TestedPatch | null;
   /** The changes that only the user can decide on. Each comes on top of the patch and the earlier ones. */
   readonly choices: readonly TestedChoice[];
+  /** Null if the search had no check. */
+  readonly check: TestedCheck | null;
 
   /** The catalog's instruction for the cause, which no run can test. */
   readonly procedure: CatalogInstruction | null;
@@ -67,6 +71,28 @@ export interface FoundAdvice extends FixScope {
   /** The first change that the budget had no run for. */
   readonly untested: Edits;
   readonly hasSkippedRuns: boolean;
+}
+
+/** How `watership test` ends with the patch, or without one if there is none. */
+export interface TestedCheck {
+  /** `unknown` if no run has failed, but some were not made, or not at full size. */
+  readonly verdict: Verdict;
+  /** True if the patch alone fails, and the runs were made with the values that are the user's to choose. */
+  readonly hasChoices: boolean;
+  /** True if the advice also changes what an operator does, which no patch has. */
+  readonly lacksOperatorStep: boolean;
+  /** With the patch. */
+  readonly scenario: Scenario;
+  /** The seeds come first. Without a patch, they end with the first that fails. */
+  readonly runs: readonly CheckedTrial[];
+  /** The failed expectations that only several seeds can answer. */
+  readonly ofSeeds: readonly JudgedCheck[];
+}
+
+export interface CheckedTrial {
+  readonly variation: FaultVariation;
+  readonly run: TriedRun;
+  readonly checked: readonly JudgedCheck[];
 }
 
 /** How the scenario that the search has run relates to the user's. */
@@ -117,6 +143,8 @@ export interface TestedPatch {
   readonly leavesMirroring: boolean;
   readonly unconvertible: readonly UnconvertibleQueues[];
 
+  /** The services whose outputs still have no confirms, because no run has shown the need. */
+  readonly unconfirmedServices: readonly string[];
   /** True if as many messages go unprocessed as before. */
   readonly onlyMoves: boolean;
   readonly leavesCause: boolean;

@@ -1,21 +1,16 @@
 /** Plans the runs of a command: each file, each cell of its matrix, each seed. */
 import type { Scalar } from '../analysis/result/result.ts';
-import { judgeSeeds } from '../analysis/checks/judge-seeds.ts';
 import { NOTHING_NAMED } from '../scenario/expect-model.ts';
 import type { FieldValue, Scenario } from '../scenario/model.ts';
-import { isRandom } from '../scenario/queries/randomness.ts';
 import { toPrintable } from '../text/printable.ts';
 import type { LoadedFile } from '../inputs/scenario-files.ts';
 import { maskSetting } from '../scenario/redaction/passwords.ts';
-import { listFaults } from '../runs/fault-lengths.ts';
+import { type PlannedSeeds, planCheckSeeds } from '../runs/check-seeds.ts';
 import type { ScenarioRun } from '../output/scenario-run.ts';
 
 /** Set of runs: one scenario (a cell of a matrix is one) with its seeds. Expectations on a set refer to these seeds. */
-export interface PlannedSet {
+export interface PlannedSet extends PlannedSeeds {
   readonly file: string;
-  readonly scenario: Scenario;
-  readonly firstSeed: number;
-  readonly seeds: number;
   /** `seeds` without those that a check adds for a fault or for chance. Each cell of `survives` has this many. */
   readonly baseSeeds?: number;
   /** For a cell of `survives`: gives a new run the verdict that it has in the grid. */
@@ -29,9 +24,6 @@ interface SeedsWanted {
   readonly seeds: number | null;
   readonly seedsLeast?: number;
 }
-
-/** One seed is one timing of a fault or one draw of anything random, and cannot decide `sometimes`. */
-const SEVERAL_SEEDS = 5;
 
 export function planRuns(
   files: readonly LoadedFile[],
@@ -54,10 +46,12 @@ export function planChecks(files: readonly LoadedFile[], wanted: SeedsWanted): r
   return planRuns(files, wanted).map((plan) => {
     // Without `expect`, a check passes only if nothing goes wrong.
     const scenario = plan.scenario.expect ? plan.scenario : { ...plan.scenario, expect: NOTHING_NAMED };
-    const needsSeeds =
-      listFaults(scenario).length > 0 || isRandom(scenario) || judgeSeeds(scenario.expect, []).length > 0;
-    const usual = needsSeeds ? SEVERAL_SEEDS : 1;
-    return { ...plan, scenario, seeds: wanted.seeds ?? scenario.seeds ?? usual, baseSeeds: plan.seeds };
+    return {
+      ...plan,
+      scenario,
+      seeds: wanted.seeds ?? planCheckSeeds(scenario).seeds,
+      baseSeeds: plan.seeds,
+    };
   });
 }
 

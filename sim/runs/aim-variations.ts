@@ -174,7 +174,7 @@ function listEnds(
     seed,
     lengthS: roundLength(outerS[nth]!),
   }));
-  const first = [aimed.shift(), written.shift(), longer];
+  const first = [aimed.shift(), written.shift() ?? aimed.shift(), longer];
   const ends = [...first, ...written.flatMap((end) => [aimed.shift(), end]), shorter, ...aimed];
   return ends.filter((end) => end !== undefined);
 }

@@ -9,6 +9,8 @@ import { outlastsClients } from '../causes/waits/client-endings.ts';
 import type { AnalysedResult } from '../result/result.ts';
 import { type UnavoidableHazardName, unavoidableHazardNames } from '../../scenario/results.ts';
 import { type AnalysedProblem, listCauses, selectColumn } from './problem.ts';
+import { type CheckedExpectation, listCheckedColumns } from '../result/checked-expectation.ts';
+import type { Expectations } from '../../scenario/expect-model.ts';
 
 interface RunWithProblems {
   readonly result: AnalysedResult;
@@ -92,6 +94,17 @@ export function findHazardsOfColumns(
 ): readonly UnavoidableHazardName[] {
   const names = columns.map((column) => findColumnHazards(run, column));
   return names.every((own) => own.length > 0) ? [...new Set(names.flat())] : [];
+}
+
+/** The hazards under `accept` that cover a failed check. Empty if any part of its damage has another cause. */
+export function findAcceptedHazards(
+  run: RunWithProblems,
+  check: Pick<CheckedExpectation, 'column' | 'service'>,
+  expect: Expectations | null,
+): readonly UnavoidableHazardName[] {
+  const accepted = expect?.survival?.accepted ?? [];
+  const hazards = accepted.length === 0 ? [] : findHazardsOfColumns(run, listCheckedColumns(check));
+  return hazards.every((name) => accepted.includes(name)) ? hazards : [];
 }
 
 /** The name for each cause of lost messages. Empty unless the recorded causes account for all of them. */

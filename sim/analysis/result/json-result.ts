@@ -182,6 +182,8 @@ export interface JsonAdvice {
   readonly remarks: readonly string[];
   /** What still goes wrong with all steps, in a sentence each. */
   readonly still_open: readonly string[];
+  /** Whether `watership test` passes with `set`. Absent if that is not known. */
+  readonly passes_check?: boolean;
   /** How the same fault ends with other seeds, lengths and nodes, as written and with all steps. */
   readonly other_runs?: {
     readonly title: string;

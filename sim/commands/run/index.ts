@@ -11,5 +11,5 @@ export { listSurvivalFailures, SeedSet, setMetrics } from './seed-set.ts';
 export { addFix } from './with-fix.ts';
 export { checkSurvival } from './added-faults.ts';
 export { planAimedRuns } from './aimed-runs.ts';
-export { keepUpperLimits, listBrokenChecks, waiveAcceptedHazards } from './varied-expectations.ts';
+export { listBrokenChecks, waiveAcceptedHazards } from './judge-added-run.ts';
 export { describeVariation, planVariedRun, type VariedRun } from './varied-run.ts';

@@ -19,7 +19,7 @@ type FixedSet = Pick<PlannedSet, 'file' | 'scenario'>;
 
 interface AddFixOptions extends Pick<
   RemedyOptions,
-  'goal' | 'undo' | 'effort' | 'madeTrials' | 'onRecovery' | 'onFix'
+  'goal' | 'check' | 'undo' | 'effort' | 'madeTrials' | 'onRecovery' | 'onFix'
 > {
   /** Gets a trial that throws, before the error is passed on. */
   readonly onBrokenTrial?: (trial: BrokenTrial) => void;

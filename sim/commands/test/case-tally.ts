@@ -357,7 +357,7 @@ export class CaseTally {
 
   /** Returns the answer for the summary with a remedy that `seek` has found; null if the case has no summary. */
   async *answered(
-    seek: (plan: PlannedSet, run: ScenarioRun) => AsyncFeature<AnswerWithFix>,
+    seek: (plan: PlannedSet, run: ScenarioRun, check: PlannedSet) => AsyncFeature<AnswerWithFix>,
     undo: readonly Change[],
   ): AsyncFeature<ReportedAnswer | null> {
     const ofCell = this.summariseWorstCell();
@@ -369,7 +369,7 @@ export class CaseTally {
     }
     if (this.failed === null) return null;
     const { run, scenario } = this.failed;
-    const { answer, set } = yield* seek({ ...planned.plan, scenario }, run);
+    const { answer, set } = yield* seek({ ...planned.plan, scenario }, run, planned.plan);
     const options = { undo, findRisks: this.findRisks };
     const ofGrid = survival && (yield* extendFixToGrid(survival, set, run.result.seed, options));
     const advice =

@@ -12,7 +12,7 @@ import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '.
 import { formatFaultId } from '../survival/index.ts';
 import type { FoundFix } from '../../fixes/found-fix.ts';
 import { type RiskFinder } from '../../runs/setup-risks.ts';
-import type { Change } from '../../fixes/edits/change.ts';
+import type { FixSearchOptions } from '../../fixes/search-request.ts';
 import { listEarlierValues } from './settings.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 
@@ -86,10 +86,10 @@ async function* testRounds(
     options.remedies !== false && tests.files.some(({ cases }) => cases.some((each) => each.story !== null));
   options.onVerdicts?.(run, { isComplete: true, searchesNext });
   if (searchesNext)
-    yield* tests.findRemedies(async function* (plan, failed, undo) {
+    yield* tests.findRemedies(async function* (plan, failed, options) {
       let set: readonly string[] = [];
       const onFix = (fix: FoundFix): void => void (set = fix.set);
-      const { result } = yield* addFix(failed, plan, session, { goal: 'expectations', undo, onFix });
+      const { result } = yield* addFix(failed, plan, session, { goal: 'expectations', onFix, ...options });
       return { answer: result.answer, set };
     });
   return run;
@@ -201,7 +201,11 @@ class TestSession {
 
   /** Adds remedies to the first summaries. */
   async *findRemedies(
-    find: (plan: PlannedSet, run: ScenarioRun, undo: readonly Change[]) => AsyncFeature<AnswerWithFix>,
+    find: (
+      plan: PlannedSet,
+      run: ScenarioRun,
+      options: Pick<FixSearchOptions, 'check' | 'undo'>,
+    ) => AsyncFeature<AnswerWithFix>,
   ): AsyncFeature<void> {
     const withSummary = this.units
       .flatMap(({ file, tally }) => {
@@ -212,7 +216,7 @@ class TestSession {
     for (const { file, tally, nth } of withSummary) {
       const report = file.cases[nth]!;
       const undo = listEarlierValues(report.changed_settings ?? []);
-      const answer = yield* tally.answered((plan, run) => find(plan, run, undo), undo);
+      const answer = yield* tally.answered((plan, run, check) => find(plan, run, { check, undo }), undo);
       if (answer !== null && report.story !== null)
         file.cases[nth] = { ...report, story: { ...report.story, answer } };
     }

@@ -12,7 +12,8 @@ import type { VariationBudget } from '../../runs/aim-variations.ts';
 import { reread } from '../../fixes/edits/reread.ts';
 import { planVariations } from '../../fixes/trials/try-variations.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { keepUpperLimits, planVariedRun, type VariedRun } from '../run/index.ts';
+import { keepUpperLimits } from '../../analysis/checks/varied-limits.ts';
+import { planVariedRun, type VariedRun } from '../run/index.ts';
 import type { AimedRunReport, VariedRunReport } from './report.ts';
 
 export interface VariedPlan {

@@ -36,6 +36,8 @@ import { isIdempotent, isSubscriber } from '../../scenario/workload-roles.ts';
 import { listUnconvertible } from '../candidates/to-quorum.ts';
 import { isScored } from '../measures/scored-kinds.ts';
 import { testChoices } from './choices.ts';
+import { isAboutFailover } from '../candidates/standard-setup.ts';
+import { hasDamage, testCheck } from './test-check.ts';
 
 /** Null if nothing went wrong and there is nothing to say. */
 export function* adviseOnFix(context: FixContext, worse?: WorseCase): Steps<FoundAdvice | null> {
@@ -43,7 +45,9 @@ export function* adviseOnFix(context: FixContext, worse?: WorseCase): Steps<Foun
   const { searcher, limits } = fix;
   const rows = yield* arrangeRows(context);
   const choices = yield* testChoices(context);
-  const isHarmless = !needsFix(run.result) && findOpenFactor(run.result) === null;
+  const check = yield* testCheck(context);
+  const failsCheck = check?.runs.some(({ checked }) => hasDamage(checked)) === true;
+  const isHarmless = !needsFix(run.result) && findOpenFactor(run.result) === null && !failsCheck;
   if (rows.length === 0 && choices.length === 0 && isHarmless) return null;
 
   const patch = rows.length > 0 ? yield* testPatch(context, rows, worse) : null;
@@ -59,13 +63,14 @@ export function* adviseOnFix(context: FixContext, worse?: WorseCase): Steps<Foun
     run,
     patch,
     choices,
+    check,
     procedure: findProcedure(scenario, run, options.hasRecovery),
     // The manual procedure is shown beside a patch that leaves a leak, or if the catalog ranks it above any setting.
     isProcedureUrgent: patch
       ? leavesLeak(run, patch.edits) || (prefers && !hasPartition(scenario) && !options.hasRecovery)
       : prefers,
     openFactor: findOpenFactor(run.result, patch?.fixed.result),
-    isMinor: !limits.some(({ isPresent }) => isPresent) && !isSerious(run.result.scorecard),
+    isMinor: !limits.some(({ isPresent }) => isPresent) && !isSerious(run.result.scorecard) && !failsCheck,
     unfixed: hasTriedInVain && !options.hasRecovery ? findUnfixed(context) : null,
     tried,
     refused,
@@ -122,6 +127,7 @@ function* testPatch(
     evidence: collectEvidence(context, others),
     checked: findCheckedRuns(context, others, main && isScored(main.kind) ? main.kind : 'lost'),
     remainders,
+    unconfirmedServices: listUnconfirmedServices(fix, edits),
     onlyMoves,
     leavesCause,
     isAboutMetric: rows.some(({ steps: [{ need } = {}] }) => need && !isScored(need.kind)),
@@ -185,6 +191,15 @@ function* listRemains(context: FixContext, compared: readonly PairedRuns[]): Ste
       if (yield* searcher.isLeft(listPatchedMoves(context.fix), limit, each)) failing.push(each);
   const ofOthers = yield* findRemainders(context, yield* compareCases(context, failing), open);
   return [...remainders, ...ofOthers.slice(0, 1)];
+}
+
+/** A fix for a failing node is incomplete while a service publishes without confirms, even if no run has lost by it. */
+function listUnconfirmedServices({ searcher }: ChosenFix, patch: Edits): readonly string[] {
+  if (!isAboutFailover(searcher.trials.scenario)) return [];
+  const changed = listChanges(patch).map(({ path }) => path);
+  return searcher.parts.confirmed_outputs
+    .filter(({ target }) => !changed.includes(target))
+    .map(({ entryName }) => entryName);
 }
 
 /** True if `settle` cut the run short with a bad ending. Its nodes may just have had no time to rejoin. */

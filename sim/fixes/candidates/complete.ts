@@ -24,7 +24,7 @@ import { listConfirms, listDeadLetterQueues } from './safety-nets.ts';
 import { createSettingEdit } from './setting-edits.ts';
 import { listSites } from '../edits/sites.ts';
 import type { MissingParts } from './standard-setup.ts';
-import type { Trials } from '../trials/trials.ts';
+import type { Trial, Trials } from '../trials/trials.ts';
 import { QUEUE_TYPE_KEYS } from './to-quorum.ts';
 import { makeAction, makeLineSource } from '../edits/edit-kinds.ts';
 
@@ -35,13 +35,20 @@ export class Completer {
   private readonly partsByTarget: ReadonlyMap<string, StandardPractice>;
   /** The edits that the catalog names against the hazards of the user's run. */
   private readonly preventions: Edits;
+  /** The repairs of the essential defects that the user's run or a worse one has shown. */
+  private readonly essentials: Edits;
 
   constructor(
     private readonly trials: Trials,
     readonly parts: MissingParts,
     private readonly meetsFailovers: boolean,
+    worse: readonly Trial[] = [],
   ) {
     this.preventions = listCandidates(trials.baseline.scenario, trials.baseline.run).preventions.flat();
+    this.essentials = mergeEdits(
+      this.preventions,
+      ...worse.flatMap(({ run }) => listCandidates(trials.baseline.scenario, run).preventions),
+    ).filter(isEssential);
     this.partsByTarget = new Map(
       standardPractices.flatMap((part) => parts[part].map(({ target }) => [target, part] as const)),
     );
@@ -120,9 +127,7 @@ export class Completer {
 
   /** Lists the repairs of essential defects that the edits lack. Repairing only one would hide the others. */
   private listOtherEssentials(edits: Edits): Edits {
-    return this.preventions.filter(
-      (each) => isEssential(each) && !edits.some(({ practice }) => practice === each.practice),
-    );
+    return this.essentials.filter((each) => !edits.some(({ practice }) => practice === each.practice));
   }
 
   /** Lists the further edits that these edits need, directly or not, as one move for each practice. */

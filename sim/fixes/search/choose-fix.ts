@@ -3,21 +3,24 @@
  * other faults. `choose-steps.ts` finds each step.
  */
 import { practices, standardPractices } from '../../catalog/rules/practices.ts';
-import { type SummedKind, failureKinds } from '../../analysis/result/problem-order.ts';
+import type { SummedKind } from '../../analysis/result/problem-order.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { Edits } from '../edits/edit.ts';
 import type { SafetyGate } from '../safety/safety-gate.ts';
-import type { Steps, Trials } from '../trials/trials.ts';
-import { type FixStep, StepChooser, listMoves } from './choose-steps.ts';
-import { isWorseRun, spoilsFix } from './compare.ts';
+import { joinSteps, type Steps, type Trials } from '../trials/trials.ts';
+import { type FixDemand, type FixStep, StepChooser, listMoves } from './choose-steps.ts';
+import type { CheckCase, CheckRuns } from './check-runs.ts';
 import { type FixCase, createOwnCase } from './fix-case.ts';
 import type { FullSize } from './full-size.ts';
-import { type ProblemLimit, isFailure, selectForOtherRuns } from './goals.ts';
+import { CHECK_LIMITS, type ProblemLimit, isFailure, selectForOtherRuns } from './goals.ts';
 import { listChoices } from './offers.ts';
 import { type RunCases, listOtherFaults, prepareRunCases } from './run-cases.ts';
 import { FixSearcher } from './searcher.ts';
-import { fixCosts, omitIdle, weighSteps } from './weigh-steps.ts';
+import { mayEndPartitioned } from './signs.ts';
+import { chooseStrategyForCheck } from './strategies.ts';
+import { listCostDemands, omitHarmful, weighSteps } from './weigh-steps.ts';
+import type { PlannedSeeds } from '../../runs/check-seeds.ts';
 
 export interface ChosenFix {
   readonly searcher: FixSearcher;
@@ -40,37 +43,32 @@ interface FixRequest {
   /** Runs a fix at full size. Only given if the scenario is a reduced one. */
   readonly fullSize?: FullSize | undefined;
   readonly proposed: Plan;
+  readonly check: PlannedSeeds | null;
   readonly variationsMax?: number | undefined;
 }
 
+const WEIGHINGS_MAX = 3;
+
 export function* chooseFix(trials: Trials, gate: SafetyGate, request: FixRequest): Steps<ChosenFix> {
   const { limits, fullSize, proposed } = request;
-  const cases = yield* prepareRunCases(trials, createOwnCase(trials), limits, request.variationsMax);
-  const searcher = new FixSearcher(trials, cases.own, gate, { proposed, longer: cases.longer });
-
-  // Steps 1 to 3: fix the user's run, then its variations, then any damage that those steps add to the user's run.
+  const cases = yield* prepareRunCases(trials, createOwnCase(trials), request);
+  const { own, longer, check } = cases;
+  const verifyingRuns = 2 * cases.others.length + (check?.size ?? 0) + 1;
+  const worse = (yield* joinSteps(cases.worse.map((each) => each.run([])))).filter((each) => each !== null);
+  const searcher = new FixSearcher(trials, own, gate, { proposed, longer, worse, verifyingRuns });
+  const atFullSize: FixDemand = function* ({ plan }) {
+    return fullSize
+      ? [{ limits: yield* selectForFullSize(searcher, plan, limits, fullSize), cases: [fullSize.each] }]
+      : [];
+  };
   const chooser = new StepChooser(searcher);
-  yield* chooser.fix(limits);
-  const ofOwnRun = [...chooser.steps];
-  const others = cases.others.filter(({ check }) => check !== 'longer_run');
-  // Each further step means that all runs are made again, so the runs that are most likely to need one come first.
-  const unlike = others.filter((each) => each.check !== undefined || cases.worse.includes(each));
-  for (const some of [unlike, others]) yield* chooser.cover(selectForOtherRuns(limits), some);
-  yield* fixCosts(searcher, chooser, limits, others);
-  yield* chooser.fix(limits);
-  // Step 4: fix what only shows at full size.
-  const ofFullSize = fullSize ? yield* selectForFullSize(searcher, chooser.plan, limits, fullSize) : [];
-  if (fullSize) yield* chooser.fix(ofFullSize, fullSize.each);
-  const further = yield* omitHarmful(searcher, listMoves(ofOwnRun), chooser.steps.slice(ofOwnRun.length));
-  const weighed = yield* weighSteps(searcher, [...ofOwnRun, ...further], limits, others);
-  const harmless = yield* omitHarmful(searcher, [], weighed);
-  const steps = yield* omitIdle(searcher, harmless, chooser.steps, limits, others);
+  yield* chooser.meet(listDemands(searcher, cases, limits, atFullSize));
+  const { steps } = chooser;
 
   // Choices are not offered against waits, because a shorter wait does not justify changing the application.
   const choosing = new StepChooser(searcher, { base: listMoves(steps), offer: listChoices });
-  yield* choosing.fix(limits.filter(({ kind }) => kind !== 'wait' && kind !== 'late'));
-  if (fullSize)
-    yield* choosing.fix(yield* selectForFullSize(searcher, choosing.plan, limits, fullSize), fullSize.each);
+  const ofMessages = limits.filter(({ kind }) => kind !== 'wait' && kind !== 'late');
+  yield* choosing.meet([{ limits: ofMessages, cases: [own] }, atFullSize]);
 
   // Hardening is skipped if the user's fault needs no fix, because its steps would read as that fix.
   const isDamaged = steps.length > 0 || cases.failsElsewhere;
@@ -81,7 +79,76 @@ export function* chooseFix(trials: Trials, gate: SafetyGate, request: FixRequest
     ? { faults, steps: yield* harden(searcher, steps, risks, limits, faults) }
     : null;
 
-  return { searcher, cases, limits, fullSize, steps, hardening, choices: choosing.steps };
+  const varied = [...cases.varied, ...(check?.listMadeAsWritten() ?? [])];
+  return {
+    searcher,
+    cases: { ...cases, varied },
+    limits,
+    fullSize,
+    steps,
+    hardening,
+    choices: choosing.steps,
+  };
+}
+
+/** What a fix has to achieve, the cheapest runs first. The runs of the check come last, so that most are made once. */
+function listDemands(
+  searcher: FixSearcher,
+  cases: RunCases,
+  limits: readonly ProblemLimit[],
+  atFullSize: FixDemand,
+): readonly FixDemand[] {
+  const { own, worse, check } = cases;
+  const others = cases.others.filter((each) => each.check !== 'longer_run');
+  // Other lengths of the fault are the least likely to need a further step, unless they were worse as written.
+  const unlike = others.filter((each) => each.check !== undefined || worse.includes(each));
+  const weigh = reviseAtMost(WEIGHINGS_MAX, (steps) => weighSteps(searcher, steps, limits, others));
+  return [
+    { limits, cases: [own] },
+    ...(check ? [{ limits: CHECK_LIMITS, cases: [check.own] }] : []),
+    { limits: selectForOtherRuns(limits), cases: [...new Set([...unlike, ...others])] },
+    ({ plan }) => listCostDemands(searcher, plan, limits, others),
+    atFullSize,
+    weigh,
+    ...(check ? listCheckDemands(searcher, check) : []),
+  ];
+}
+
+/** The seeds can show that the strategy has to change, and the instants that a client does. The likelier comes first. */
+function listCheckDemands(searcher: FixSearcher, check: CheckRuns): readonly FixDemand[] {
+  /** A check that the user's run fails cannot pass, so its other runs get no steps. */
+  const demand = (listCases: (plan: Plan) => Steps<readonly CheckCase[]>): FixDemand =>
+    function* ({ plan }) {
+      for (const limit of CHECK_LIMITS) if (yield* searcher.isLeft(plan, limit, check.own)) return [];
+      return [{ limits: CHECK_LIMITS, cases: yield* listCases(plan) }];
+    };
+  const listInstants = (plan: Plan) => check.listInstants(searcher.complete(plan));
+  const instants = demand(listInstants);
+  // oxlint-disable-next-line require-yield
+  const seeds = demand(function* () {
+    return check.seeds;
+  });
+  if (!mayEndPartitioned(searcher.trials.scenario)) return [instants, seeds];
+  const strategy = reviseAtMost(WEIGHINGS_MAX, (steps) =>
+    chooseStrategyForCheck(searcher, steps, check.seeds),
+  );
+  return [strategy, seeds, instants];
+}
+
+/** A demand that revises the steps whenever they have changed, but at most so often, because two could undo each other. */
+function reviseAtMost(
+  times: number,
+  revise: (steps: readonly FixStep[]) => Steps<readonly FixStep[]>,
+): FixDemand {
+  let [left, revised] = [times, undefined as readonly FixStep[] | undefined];
+  return function* (chooser) {
+    if (left > 0 && chooser.steps !== revised) {
+      left -= 1;
+      chooser.revise(yield* revise(chooser.steps));
+      revised = chooser.steps;
+    }
+    return [];
+  };
 }
 
 /**
@@ -97,27 +164,6 @@ function* selectForFullSize(
   const skipped = new Set<SummedKind>(['partitioned', 'wait', 'late']);
   for (const limit of limits) if (yield* searcher.isLeft(plan, limit)) skipped.add(limit.kind);
   return fullSize.limits.filter(({ kind }) => !skipped.has(kind));
-}
-
-/** Drops steps, the last one first, until the user's run is no worse with them than with `base` alone. */
-function* omitHarmful(
-  searcher: FixSearcher,
-  base: Plan,
-  steps: readonly FixStep[],
-): Steps<readonly FixStep[]> {
-  const before = (yield* searcher.measure(base, searcher.own, 'lost'))!;
-  const written = (yield* searcher.measure([], searcher.own, 'lost'))!;
-  function* harms(some: readonly FixStep[]): Steps<boolean> {
-    const after = yield* searcher.measure([...base, ...listMoves(some)], searcher.own, 'lost');
-    if (after === null) return true;
-    return base.length === 0 ? isWorseRun(before, after, failureKinds) : spoilsFix(written, before, after);
-  }
-  if (steps.length === 0 || !(yield* harms(steps))) return steps;
-  for (const step of steps.toReversed()) {
-    const others = steps.filter((each) => each !== step);
-    if (!(yield* harms(others))) return others;
-  }
-  return yield* omitHarmful(searcher, base, steps.slice(0, -1));
 }
 
 /**
@@ -164,7 +210,7 @@ function* harden(
     const isTolerated = limit.isExpected ? limit.isTolerated : (size: number) => size === 0;
     return isFailure(limit) ? { ...limit, isTolerated } : [];
   });
-  yield* chooser.cover(goal, faults);
-  if (ofRisks.length + chooser.steps.length > 0) yield* chooser.fix(limits);
+  yield* chooser.meet([{ limits: goal, cases: faults, isBatch: true }]);
+  if (ofRisks.length + chooser.steps.length > 0) yield* chooser.meet([{ limits, cases: [searcher.own] }]);
   return yield* omitHarmful(searcher, base, [...ofRisks, ...chooser.steps]);
 }

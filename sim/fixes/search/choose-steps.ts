@@ -1,6 +1,6 @@
 /**
- * Chooses the steps of a fix. For each kind of damage, it runs the candidate changes that `offers.ts` lists, and keeps
- * the first that helps. docs/internals/fix-search.md describes the procedure.
+ * Chooses the steps of a fix, in one loop. It takes the first run that still has damage, runs the changes that
+ * `offers.ts` lists for that, keeps the first that helps, and starts again. docs/internals/fix-search.md has more.
  */
 import { practices } from '../../catalog/rules/practices.ts';
 import { type SummedKind, listGraver, failureKinds } from '../../analysis/result/problem-order.ts';
@@ -11,21 +11,44 @@ import { UNSET } from '../../scenario/settings/setting.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { type Edits, findIntent, identifyEdits, isCorrection, isEssential } from '../edits/edit.ts';
-import { type Steps, joinSteps } from '../trials/trials.ts';
+import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
 import { compareStep } from './compare.ts';
 import type { FixCase } from './fix-case.ts';
 import type { ProblemLimit } from './goals.ts';
 import { type FixOffer, listOffers } from './offers.ts';
-import { listOpenProblems } from './problems.ts';
+import { identifyCauses, listOpenProblems } from './problems.ts';
 import type { FixSearcher } from './searcher.ts';
 import { findCauseKind } from './sizes.ts';
+import { FEW_SHARE } from '../../analysis/result/substantial.ts';
+import { listFaults } from '../../runs/fault-lengths.ts';
 
 export interface FixStep {
   /** The changes of the step. There are several if they only help together. */
   readonly moves: Plan;
   /** The problem that called for it, and the case that showed it. Absent for a known risk, which needs no run. */
-  readonly need?: { readonly kind: SummedKind; readonly each: FixCase };
+  readonly need?: StepNeed;
 }
+
+export interface StepNeed {
+  readonly kind: SummedKind;
+  readonly each: FixCase;
+  /** The same run as the check judges it, if the check has failed without the step. */
+  readonly checked?: FixCase;
+}
+
+/** Runs in which the fix has to keep the damage within limits. */
+export interface RunDemand {
+  readonly limits: readonly ProblemLimit[];
+  readonly cases: readonly FixCase[];
+  /** If true, all runs are made before any is judged, so that workers can share them. */
+  readonly isBatch?: boolean;
+}
+
+/** A function gets the steps so far. It returns the runs that depend on them, and may first revise the steps. */
+export type FixDemand = RunDemand | ((chooser: StepChooser) => Steps<readonly RunDemand[]>);
+
+/** So few duplicates or unsent messages are the price of any reconnect, and not worth a change of code. */
+const HANDFUL_MESSAGES = 10;
 
 /** A change that adds to one of these damages has only moved messages elsewhere, and not saved them. */
 const STRANDED: readonly SummedKind[] = ['dropped', 'stuck', 'cluster_down', 'not_recovered', 'parked'];
@@ -47,7 +70,9 @@ interface ChooserOptions {
 
 /** Adds steps to the moves that are decided already. */
 export class StepChooser {
-  readonly steps: FixStep[] = [];
+  steps: readonly FixStep[] = [];
+  /** The moves that were taken out again. Only the check can bring one back. */
+  private readonly withdrawn = new Set<string>();
   /** The keys of the searches that found no step, so that they are not repeated. */
   private readonly exhausted = new Set<string>();
   private readonly base: Plan;
@@ -67,36 +92,66 @@ export class StepChooser {
     return [...this.base, ...listMoves(this.steps)];
   }
 
-  /** Adds a step for the most serious damage of the case, and repeats that until no offer lessens any damage. */
-  *fix(limits: readonly ProblemLimit[], each = this.searcher.own): Steps<void> {
+  /**
+   * Adds steps until every demand is met, or no offer helps. After a change it returns to the first demand, so those
+   * that are cheap and likely to need a step belong first. Runs that were made with the same steps cost nothing.
+   */
+  *meet(demands: readonly FixDemand[]): Steps<void> {
+    for (let nth = 0; nth < demands.length;) {
+      const { steps } = this;
+      const demand = demands[nth]!;
+      for (const runs of typeof demand === 'function' ? yield* demand(this) : [demand])
+        yield* this.cover(runs);
+      nth = this.steps === steps ? nth + 1 : 0;
+    }
+  }
+
+  /** Puts other steps in place of those so far. */
+  revise(steps: readonly FixStep[]): void {
+    const [had, has] = [this.steps, steps].map((each) => listMoves(each).map(identifyEdits));
+    for (const move of had!) if (!has!.includes(move)) this.withdrawn.add(move);
+    if (steps.length !== this.steps.length || steps.some((step, nth) => step !== this.steps[nth]))
+      this.setSteps(steps);
+  }
+
+  private setSteps(steps: readonly FixStep[]): void {
+    this.steps = steps;
+    this.searcher.announce([...this.base, ...steps.map(({ moves }) => moves.flat())]);
+  }
+
+  private *cover({ limits, cases, isBatch = false }: RunDemand): Steps<void> {
+    const { searcher, plan } = this;
+    if (isBatch) yield* joinSteps(cases.map((each) => searcher.run(plan, each)));
+    for (const each of cases) {
+      // In a batch, a run that has passed waits for the next one, instead of being repeated alone after each step.
+      if (isBatch && !(yield* this.isAnyLeft(plan, limits, each))) continue;
+      for (let step; (step = yield* this.findNextStep(limits, each));) this.setSteps([...this.steps, step]);
+    }
+  }
+
+  private *isAnyLeft(plan: Plan, limits: readonly ProblemLimit[], each: FixCase): Steps<boolean> {
+    for (const limit of limits) if (yield* this.searcher.isLeft(plan, limit, each)) return true;
+    return false;
+  }
+
+  /** Finds a step for the most serious damage of the case that some offer lessens. */
+  private *findNextStep(limits: readonly ProblemLimit[], each: FixCase): Steps<FixStep | undefined> {
     for (const limit of limits) {
       if (!(yield* this.searcher.isLeft(this.plan, limit, each))) continue;
       const { run } = (yield* this.searcher.run(this.plan, each))!;
       // This key of `exhausted` mostly omits the case: the same cause gets the same offers in any case.
       const question = JSON.stringify([
         limit.kind,
-        each === this.searcher.own || each.judge ? each.subject : null,
+        each.plain ? 'check' : (each === this.searcher.own || each.judge) && each.subject,
         findCauseKind(run.result, limit.kind),
         failureKinds.includes(limit.kind) && this.steps.length,
         limit.kind === 'wait' && listWaitCauses(run.result).flatMap(listWaitingWorkloads).toSorted(),
       ]);
-      if (this.exhausted.has(question)) continue;
-      const step = yield* this.findStep(limit, each);
-      if (step === undefined) {
-        this.exhausted.add(question);
-        continue;
-      }
-      this.steps.push(step);
-      return yield* this.fix(limits, each);
+      const step = this.exhausted.has(question) ? undefined : yield* this.findStep(limit, each);
+      if (step !== undefined) return step;
+      this.exhausted.add(question);
     }
-  }
-
-  /** Runs the fix so far in all cases, and extends it for those in which it leaves damage. */
-  *cover(limits: readonly ProblemLimit[], cases: readonly FixCase[]): Steps<void> {
-    const { searcher, plan } = this;
-    yield* joinSteps(cases.map((each) => searcher.run(plan, each)));
-    for (const limit of limits)
-      for (const each of cases) if (yield* searcher.isLeft(plan, limit, each)) yield* this.fix(limits, each);
+    return undefined;
   }
 
   /**
@@ -128,7 +183,11 @@ export class StepChooser {
           identifyEdits(move),
         ].join();
       const offer = this.offer(searcher, trial, wanted).find(
-        (one) => !tried.has(identify(one)) && !(setback && one.kind === 'fallback'),
+        (one) =>
+          !tried.has(identify(one)) &&
+          !(setback && one.kind === 'fallback') &&
+          (each.judge !== undefined || !this.withdrawn.has(identifyEdits(one.move))) &&
+          !(one.move.every(({ isCode }) => isCode) && isHandful(trial, wanted)),
       );
       if (offer === undefined && held.length === 0) return undefined;
       if (
@@ -148,7 +207,8 @@ export class StepChooser {
       if (verdict !== 'take') continue;
       const needed = yield* this.omitNeedless(held, offer, problem, each);
       const move = yield* this.chooseSize(extend(needed), offer.move, problem, each);
-      return { moves: [...needed.map((one) => one.move), move], need: { kind: problem.kind, each } };
+      const need = { kind: problem.kind, each: each.plain ?? each, ...(each.plain && { checked: each }) };
+      return { moves: [...needed.map((one) => one.move), move], need };
     }
   }
 
@@ -173,6 +233,7 @@ export class StepChooser {
       (yield* searcher.measure(after, each, kind))!,
     ];
     const removesCause = findCauseKind(from!.run.result, kind) !== findCauseKind(to.run.result, kind);
+    const hasNewCause = identifyCauses(from!.run, kind) !== identifyCauses(to.run, kind);
     const start = (yield* searcher.measure(plan, each, kind))!;
     const grown = STRANDED.filter(
       (other) => other !== kind && compareStep(other, start[other], has[other]) > 0,
@@ -195,8 +256,10 @@ export class StepChooser {
       !(yield* searcher.isVetoed(plan, after, kind, each))
     )
       return 'take';
-    // A correction that gains nothing alone is held, because a second mistake can cause the same damage.
-    const uncovers = move.every(isCorrection) && (removesCause || (offer.kind === 'own' && isDefect));
+    // A change that only gives the damage a new cause is held, because a second obstacle can stand behind the first.
+    const uncovers =
+      (offer.kind === 'own' && hasNewCause && !gains) ||
+      (move.every(isCorrection) && (removesCause || (offer.kind === 'own' && isDefect)));
     const isWorse = compareStep(kind, had[kind], has[kind]) > 0;
     return (offer.kind === 'standard' || uncovers) && !isWorse ? 'hold' : 'drop';
   }
@@ -310,4 +373,14 @@ export class StepChooser {
     }
     return true;
   }
+}
+
+/** True for a few duplicates or unsent messages after a fault, which no check forbids. */
+function isHandful(
+  { scenario, run: { result } }: Trial,
+  { kind, isExpected = false }: ProblemLimit,
+): boolean {
+  if ((kind !== 'duplicates' && kind !== 'refused') || isExpected || listFaults(scenario).length === 0)
+    return false;
+  return result.scorecard[kind] <= Math.min(HANDFUL_MESSAGES, FEW_SHARE * result.work.total);
 }

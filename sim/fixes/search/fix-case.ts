@@ -27,6 +27,8 @@ export interface FixCase {
   readonly baseline?: Trial;
   /** For a caller that decides by itself what is damage. */
   readonly judge?: (trial: Trial) => Required<RunTotals>;
+  /** For a run of the user's check: the same run without `judge`, as the advice quotes it. */
+  readonly plain?: FixCase;
   readonly variation?: FaultVariation;
   readonly check?: VariationKind | 'same_fault';
 }

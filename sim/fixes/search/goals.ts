@@ -45,10 +45,18 @@ export type CheckedRun = TriedRun & {
  */
 const SYMPTOMS: readonly SummedKind[] = ['late', 'expectations'];
 
-export const goalKinds: readonly SummedKind[] = [
+const goalKinds: readonly SummedKind[] = [
   ...summedKinds.filter((kind) => !SYMPTOMS.includes(kind)),
   ...SYMPTOMS,
 ];
+
+/** The limits for a case that a check judges. Its totals only count the damage on which the check fails. */
+export const CHECK_LIMITS: readonly ProblemLimit[] = goalKinds.map((kind) => ({
+  kind,
+  isTolerated: isNone,
+  isPresent: true,
+  isExpected: true,
+}));
 
 /**
  * The kinds that are judged by each service's problems instead of their totals, because any failover costs each

@@ -3,8 +3,13 @@ import { isSystem } from '../../analysis/result/service-tree.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { findWorseKind } from '../../analysis/scorecard/claims.ts';
 import { isSerious } from '../../analysis/scorecard/run-order.ts';
-import { RUN_BUDGET, aimVariations } from '../../runs/aim-variations.ts';
-import { type FaultVariation, markMoreTraffic, describeOwnRun } from '../../runs/fault-lengths.ts';
+import { RUN_BUDGET, aimVariations, estimateCost } from '../../runs/aim-variations.ts';
+import {
+  type FaultVariation,
+  listFaults,
+  markMoreTraffic,
+  describeOwnRun,
+} from '../../runs/fault-lengths.ts';
 import { selectStepFaults } from '../../faults/selections/fixes.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { Change } from '../edits/change.ts';
@@ -17,14 +22,13 @@ import {
   type Trial,
   type TrialCase,
   type Trials,
-  joinSteps,
-  type TriedRun,
+  runPilots,
 } from '../trials/trials.ts';
 import { findBlamedLine, listVariations, moveToOtherNodes } from '../trials/variations.ts';
 import { type FixCase, createCase, createFailureCase } from './fix-case.ts';
 import type { ProblemLimit } from './goals.ts';
-import { aimInstants } from '../../runs/aim-instants.ts';
-import type { AnalysedRounds } from '../../runs/analysed-rounds.ts';
+import type { PlannedSeeds } from '../../runs/check-seeds.ts';
+import { CheckRuns } from './check-runs.ts';
 import { makeCaseSubject } from '../trials/case-subject.ts';
 
 const VARIATIONS = {
@@ -33,6 +37,8 @@ const VARIATIONS = {
   budgetShare: 0.15,
   /** This many variations are also run with the fix, besides those that are worse than the user's run. */
   compared: 7,
+  /** The same number beside a check, whose runs already vary the seed and the instant. */
+  comparedBesideCheck: 2,
 };
 /** Hardening fails at most this many nodes, because further ones mostly repeat the results. */
 const NODES_MAX = 3;
@@ -48,24 +54,32 @@ export interface RunCases {
   readonly longer: readonly FixCase[];
   /** True if the fault is only serious with another seed or length. */
   readonly failsElsewhere: boolean;
+  /** Null if the caller has no check, or judges the runs itself. */
+  readonly check: CheckRuns | null;
 }
 
-/** `most` limits the variations. With 0, the caller varies the fault itself. */
-export function* prepareRunCases(
-  trials: Trials,
-  own: FixCase,
-  limits: readonly ProblemLimit[],
-  most = Infinity,
-): Steps<RunCases> {
-  const { baseline } = trials;
+interface CaseRequest {
+  readonly limits: readonly ProblemLimit[];
+  readonly check: PlannedSeeds | null;
+  /** With 0, the caller varies the fault itself. */
+  readonly variationsMax?: number | undefined;
+}
+
+export function* prepareRunCases(trials: Trials, own: FixCase, request: CaseRequest): Steps<RunCases> {
+  const { limits, variationsMax = Infinity } = request;
+  const { scenario, baseline } = trials;
   const { result } = baseline.run;
+  const check = request.check && new CheckRuns(trials, own, request.check);
+  const hasCheck = check !== null && check.size > 0;
+  const compared = hasCheck ? VARIATIONS.comparedBesideCheck : VARIATIONS.compared;
   const affordable = trials.countRunsLeft(VARIATIONS.budgetShare);
   let hasLoss = result.scorecard.lost > 0;
-  const aimed = yield* aim(
-    trials,
-    Math.min(most, affordable, hasLoss ? VARIATIONS.compared : VARIATIONS.most),
-  );
-  const isLight = yield* showsProblemWhenLight(trials, limits);
+  const count = Math.min(variationsMax, affordable, hasLoss ? compared : VARIATIONS.most);
+  const canVary =
+    count > 0 && listFaults(scenario).length > 0 && estimateCost(scenario) <= RUN_BUDGET.messages;
+  const aimed = canVary ? yield* aimLengths(trials, count, hasCheck) : [];
+  const isLight =
+    (yield* showsProblemWhenLight(trials, limits)) && trials.lighten(trials.own).isLight === true;
   // Variations keep the full rate until one loses messages. That is too slow for a damaged system or large run.
   const isCostly = isSystem(result.services) || isLargeRun(baseline.run);
   const seeksLoss = !isCostly || !limits.some(({ isPresent }) => isPresent);
@@ -74,11 +88,10 @@ export function* prepareRunCases(
   const others: FixCase[] = [];
   let failsElsewhere = false;
   for (const [nth, variation] of aimed.entries()) {
-    const meetsMessage = variation.aim !== undefined;
-    const isCompared = nth < VARIATIONS.compared || meetsMessage;
+    const isCompared = nth < compared;
     // After a loss, variations that are not compared are skipped: they only look for something worse.
     if (hasLoss && !isCompared) continue;
-    const each = createVariedCase(trials, variation, isLight && !meetsMessage && (hasLoss || !seeksLoss));
+    const each = createVariedCase(trials, variation, isLight && (hasLoss || !seeksLoss));
     const run = (yield* each.run([]))?.run;
     if (run === undefined || run === baseline.run || (isQuotable(result) && !isQuotable(run.result)))
       continue;
@@ -96,11 +109,10 @@ export function* prepareRunCases(
     own,
     varied,
     worse,
-    others: isHarmless
-      ? []
-      : [...others, ...longer, ...(aimed.length === 0 ? [] : listOtherNodes(trials, isLight))],
+    others: isHarmless ? [] : [...others, ...longer, ...(canVary ? listOtherNodes(trials, isLight) : [])],
     longer,
     failsElsewhere: failsElsewhere && !fails(baseline.run),
+    check,
   };
 }
 
@@ -117,26 +129,14 @@ function* showsProblemWhenLight(trials: Trials, limits: readonly ProblemLimit[])
   return (light?.run.result.scorecard.duplicates ?? 0) > 0;
 }
 
-function* aim(trials: Trials, count: number): Steps<readonly FaultVariation[]> {
-  if (count === 0) return [];
-  const { scenario, baseline } = trials;
-  const aimed = Math.ceil((RUN_BUDGET.aimed * count) / VARIATIONS.most);
-  const variations = yield* runPilots(
-    trials,
-    aimVariations(scenario, CASE_SEED, { ...RUN_BUDGET, aimed }, (changes) => trials.apply(changes)),
-  );
-  if (variations.length === 0) return [];
-  const instants = yield* runPilots(trials, aimInstants(scenario, baseline.scenario.seed));
-  return [...variations.slice(0, count), ...instants.slice(0, count)];
-}
-
-function* runPilots<Result>(trials: Trials, rounds: AnalysedRounds<Result, TriedRun>): Steps<Result> {
-  let round = rounds.next();
-  for (; round.done !== true; round = rounds.next()) {
-    const pilots = yield* joinSteps(round.value.scenarios.map((pilot) => trials.run(pilot, [], null)));
-    for (const [nth, pilot] of pilots.entries()) round.value.onRun(nth, pilot);
-  }
-  return round.value;
+/** Beside a check, the fault is not run as written with other seeds, and the lengths that meet a race come first. */
+function* aimLengths(trials: Trials, count: number, hasCheck: boolean): Steps<readonly FaultVariation[]> {
+  const aimed = hasCheck
+    ? Math.min(RUN_BUDGET.aimed, count)
+    : Math.ceil((RUN_BUDGET.aimed * count) / VARIATIONS.most);
+  const budget = { ...RUN_BUDGET, aimed, ...(hasCheck && { asWritten: 0 }) };
+  const rounds = aimVariations(trials.scenario, CASE_SEED, budget, (changes) => trials.apply(changes));
+  return (yield* runPilots(trials, rounds)).slice(0, count);
 }
 
 function createVariedCase(trials: Trials, variation: FaultVariation, isLight: boolean): FixCase {

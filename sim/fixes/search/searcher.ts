@@ -31,6 +31,10 @@ interface SearcherOptions {
   readonly proposed?: Plan;
   /** The same fault for longer, or longer traffic. A size that merely outlasts the user's run fails in these. */
   readonly longer?: readonly FixCase[];
+  /** The other runs that were worse as written. */
+  readonly worse?: readonly Trial[];
+  /** About how many runs it takes to verify a fix. */
+  readonly verifyingRuns?: number;
 }
 
 export class FixSearcher {
@@ -40,6 +44,7 @@ export class FixSearcher {
   readonly parts: MissingParts;
   readonly proposed: Plan;
   readonly longer: readonly FixCase[];
+  private readonly verifyingRuns: number;
   private readonly completer: Completer;
   private readonly completed = new Map<string, Edits>();
   private readonly tried = new Set<string>();
@@ -48,12 +53,20 @@ export class FixSearcher {
     readonly trials: Trials,
     readonly own: FixCase,
     readonly gate: SafetyGate,
-    { meetsFailovers = isAboutFailover(trials.scenario), proposed = [], longer = [] }: SearcherOptions = {},
+    {
+      meetsFailovers = isAboutFailover(trials.scenario),
+      proposed = [],
+      longer = [],
+      worse = [],
+      verifyingRuns = 1,
+    }: SearcherOptions = {},
   ) {
     this.parts = listMissingParts(trials.scenario, trials.baseline.run);
     this.proposed = proposed;
     this.longer = longer;
-    this.completer = new Completer(trials, this.parts, meetsFailovers);
+    this.verifyingRuns = verifyingRuns;
+    this.announce([]);
+    this.completer = new Completer(trials, this.parts, meetsFailovers, worse);
   }
 
   /** The edits of a plan, with their companions and the settings that avoid a new finding of `audit`. */
@@ -62,6 +75,11 @@ export class FixSearcher {
       const edits = plan.length === 0 ? [] : omitIdleEdits(this.trials, this.completer.complete(plan));
       return edits.length === 0 ? edits : [...edits, ...this.gate.clearFindings(edits)];
     });
+  }
+
+  /** Notes the steps so far for the display of progress. Each new step has to be verified from the start. */
+  announce(steps: readonly Edits[]): void {
+    this.trials.progress = { steps, runsLeft: this.verifyingRuns };
   }
 
   countTried(): number {

@@ -18,6 +18,7 @@ import { listHitServices } from './places.ts';
 import { listOpenProblems } from './problems.ts';
 import { findCauseKind } from './sizes.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
+import { chooseMetadataStore } from '../../scenario/predictions/metadata-store.ts';
 
 /** The damages of a client that cannot work. */
 const WAIT_CAUSES: readonly SummedKind[] = [
@@ -104,6 +105,11 @@ function onlyFailsToConnect(result: Trial['run']['result']): boolean {
 function listRepeating(result: Trial['run']['result'], { isTolerated }: ProblemGoal) {
   const many = listHitServices(result, { kind: 'duplicates', isTolerated });
   return many.length > 0 ? many : listHitServices(result, { kind: 'duplicates', isTolerated: () => false });
+}
+
+/** True if the partition strategy can decide how a run of this scenario ends. */
+export function mayEndPartitioned(scenario: Scenario): boolean {
+  return chooseMetadataStore(scenario) === 'mnesia' && scenario.chaos.some(maySplit);
 }
 
 /** A node that has lost its disk can end apart from its cluster too, but no partition strategy prevents that. */

@@ -9,6 +9,7 @@ import { countJobs } from '../measures/run-metrics.ts';
 import { listShortages } from '../trials/affected.ts';
 import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
+import type { ScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 
 /** Stands for an outage that never ends. Unlike infinity, it can be added up. */
 const ENDLESS_S = 1e9;
@@ -52,6 +53,22 @@ export function measureTotals(result: AnalysedResult, asWritten = result): Requi
  */
 function needsOwnSearch({ gap, by_default: isByDefault, columns }: FailureFacts): boolean {
   return gap === undefined && !(isByDefault && columns !== undefined);
+}
+
+/** The totals of the columns in which a run fails its check. A null entry is a failure without a column. */
+export function measureFailed(
+  result: AnalysedResult,
+  columns: readonly (ScorecardColumn | null)[],
+): Required<RunTotals> {
+  const sizes = { ...measureTotals(result), lost: result.scorecard.lost };
+  const failed = summedKinds.filter(
+    (kind) => sizes[kind] > 0 && columns.some((column) => column === findProblemColumn(kind)),
+  );
+  return {
+    ...NO_PROBLEMS,
+    ...Object.fromEntries(failed.map((kind) => [kind, sizes[kind]])),
+    expectations: Number(columns.length > 0 && failed.length === 0),
+  };
 }
 
 /** The size of a problem, with an endless wait capped at `ENDLESS_S`, so that sizes can be added up. */

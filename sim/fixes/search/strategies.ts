@@ -16,6 +16,7 @@ import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
 import { type FixStep, listMoves } from './choose-steps.ts';
 import type { FixCase } from './fix-case.ts';
 import type { FixSearcher } from './searcher.ts';
+import { type CheckCase, listForbidden } from './check-runs.ts';
 
 /** If the steps leave a run partitioned, returns them with the strategy that ranks best. */
 export function* chooseStrategy(
@@ -25,6 +26,60 @@ export function* chooseStrategy(
 ): Steps<readonly FixStep[]> {
   const needy = steps.length === 0 ? undefined : yield* findSplit(searcher, listMoves(steps), cases);
   if (needy === undefined) return steps;
+  // If the run as written also ends partitioned under pause_minority, that strategy is kept. One lost race does not
+  // justify autoheal, which discards a side's declarations.
+  if (pausesAsWritten(searcher) && endsPartitioned(yield* searcher.run([], needy))) return steps;
+  let best = steps;
+  for (const rival of yield* listRivals(searcher, steps, needy))
+    if (yield* ranksAbove(searcher, rival, best, cases)) best = rival;
+  return best;
+}
+
+/**
+ * If the steps leave a run of the check partitioned, returns them with a strategy that does better there. Autoheal has
+ * to heal every run, and one lost race does not outweigh the user's own pause_minority.
+ */
+export function* chooseStrategyForCheck(
+  searcher: FixSearcher,
+  steps: readonly FixStep[],
+  cases: readonly CheckCase[],
+): Steps<readonly FixStep[]> {
+  const tolerated = pausesAsWritten(searcher) ? 1 : 0;
+  const splits = yield* listSplits(searcher, steps, cases, tolerated);
+  if (splits.length <= tolerated) return steps;
+  for (const rival of yield* listRivals(searcher, steps, splits[0]!.plain)) {
+    if ((yield* listSplits(searcher, rival, [...new Set([...splits, ...cases])], 0)).length === 0)
+      return rival;
+    if ((yield* searcher.run(listMoves(rival)))?.scenario.partitionHandling.kind !== 'pause_minority')
+      continue;
+    const { length } = yield* listSplits(searcher, steps, cases);
+    if ((yield* listSplits(searcher, rival, cases, length - 1)).length < length) return rival;
+  }
+  return steps;
+}
+
+/** The cases that fail their check because they end partitioned. It stops once there are more than `most`. */
+function* listSplits(
+  searcher: FixSearcher,
+  steps: readonly FixStep[],
+  cases: readonly CheckCase[],
+  most = Infinity,
+): Steps<readonly CheckCase[]> {
+  const splits: CheckCase[] = [];
+  for (const each of cases) {
+    const trial = yield* searcher.run(listMoves(steps), each);
+    if (endsPartitioned(trial) && listForbidden(trial!, each).includes('ends') && splits.push(each) > most)
+      break;
+  }
+  return splits;
+}
+
+/** The steps with each other strategy that is safe for the cluster. `needy` is a run that ends partitioned. */
+function* listRivals(
+  searcher: FixSearcher,
+  steps: readonly FixStep[],
+  needy: FixCase,
+): Steps<readonly (readonly FixStep[])[]> {
   const { scenario: fixed } = (yield* searcher.run(listMoves(steps), needy))!;
   const others = steps
     .map((step) => ({
@@ -32,13 +87,7 @@ export function* chooseStrategy(
       moves: step.moves.filter((move) => !move.every(({ key }) => key === STRATEGY_KEY)),
     }))
     .filter(({ moves }) => moves.length > 0);
-  // If the run as written also ends partitioned under pause_minority, that strategy is kept. One lost race does not
-  // justify autoheal, which discards a side's declarations.
-  const keepsPausing =
-    searcher.trials.scenario.partitionHandling.kind === 'pause_minority' &&
-    endsPartitioned(yield* searcher.run([], needy));
-  if (keepsPausing) return steps;
-  let best = steps;
+  const rivals: (readonly FixStep[])[] = [];
   for (const practice of standardPractices) {
     const { strategy } = practices[practice];
     if (strategy === undefined) continue;
@@ -49,10 +98,13 @@ export function* chooseStrategy(
     if (isUnfit || fixed.partitionHandling.kind === strategy) continue;
     const move = switchStrategy(searcher.trials.scenario, strategy).map((edit) => ({ ...edit, practice }));
     const rival = move.length === 0 ? others : yield* joinCause(searcher, others, move, needy);
-    if ((yield* searcher.isSafe(listMoves(rival))) && (yield* ranksAbove(searcher, rival, best, cases)))
-      best = rival;
+    if (yield* searcher.isSafe(listMoves(rival))) rivals.push(rival);
   }
-  return best;
+  return rivals;
+}
+
+function pausesAsWritten({ trials }: FixSearcher): boolean {
+  return trials.scenario.partitionHandling.kind === 'pause_minority';
 }
 
 function endsPartitioned(trial: Trial | null): boolean {

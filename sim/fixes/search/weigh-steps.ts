@@ -4,10 +4,10 @@ import { listGraver, failureKinds, findSummedKind } from '../../analysis/result/
 import { isDuration, type ProblemChange, rankProblem } from '../../analysis/result/problems.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { type Steps, joinSteps } from '../trials/trials.ts';
-import { type FixStep, type StepChooser, listMoves } from './choose-steps.ts';
-import { isRelief } from './compare.ts';
+import { type FixStep, type RunDemand, type StepNeed, listMoves } from './choose-steps.ts';
+import { isRelief, isWorseRun, spoilsFix } from './compare.ts';
 import type { FixCase } from './fix-case.ts';
-import type { ProblemLimit } from './goals.ts';
+import { CHECK_LIMITS, type ProblemLimit } from './goals.ts';
 import type { FixSearcher } from './searcher.ts';
 import { measureSize } from './sizes.ts';
 import { chooseStrategy } from './strategies.ts';
@@ -54,24 +54,24 @@ function* listCosts(
     .flatMap((alike) => alike.filter(isClearCost));
 }
 
-/** Adds the steps against the problems that the fix itself causes in the other runs. */
-export function* fixCosts(
+/** Lists the problems that the fix itself causes in the other runs, each as a demand for a further step. */
+export function* listCostDemands(
   searcher: FixSearcher,
-  chooser: StepChooser,
+  plan: Plan,
   limits: readonly ProblemLimit[],
   others: readonly FixCase[],
-): Steps<void> {
-  const costs = yield* listCosts(searcher, chooser.plan, others);
+): Steps<readonly RunDemand[]> {
+  const costs = yield* listCosts(searcher, plan, others);
   // Only a cost that occurs in several runs gets a step. Anything as serious as a loss has had its step already.
   const recurring = costs.filter((cost) => costs.some((other) => other !== cost && other.key === cost.key));
-  for (const { kind, each } of recurring) {
+  return recurring.map(({ kind, each }) => ({
     // A bad ending is skipped, because one run cannot judge a race.
-    const limit = limits.find((one) => one.kind === findSummedKind(kind) && one.kind !== 'partitioned');
-    if (limit !== undefined) yield* chooser.fix([limit], each);
-  }
+    limits: limits.filter((one) => one.kind === findSummedKind(kind) && one.kind !== 'partitioned'),
+    cases: [each],
+  }));
 }
 
-/** Settles the partition strategy, and drops the steps that cost more than they gain. */
+/** Drops the steps that harm the user's run, cost more than they gain, or gain nothing. Settles the strategy too. */
 export function* weighSteps(
   searcher: FixSearcher,
   found: readonly FixStep[],
@@ -79,19 +79,40 @@ export function* weighSteps(
   others: readonly FixCase[],
 ): Steps<readonly FixStep[]> {
   const cases = [searcher.own, ...others];
-  let steps = yield* chooseStrategy(searcher, found, cases);
+  const firstForOthers = found.findIndex(({ need }) => need?.each !== searcher.own);
+  const ofOwnRun = firstForOthers === -1 ? found : found.slice(0, firstForOthers);
+  const further = yield* omitHarmful(searcher, listMoves(ofOwnRun), found.slice(ofOwnRun.length));
+  let steps = yield* chooseStrategy(searcher, [...ofOwnRun, ...further], cases);
   // Each problem is traced to a step in one run: where it grows most.
   const costs = groupBy(yield* listCosts(searcher, listMoves(steps), cases), ({ key }) => key).values();
   for (const cost of [...costs].map(findLargest))
     for (const step of steps.toReversed()) {
       if (!(yield* isTooCostly(searcher, steps, step, cost, limits))) continue;
       steps = omit(steps, step);
-      searcher.refused.push({
-        edits: step.moves.flat(),
-        objection: makeObjection('tooCostly'),
-      });
+      searcher.refused.push({ edits: step.moves.flat(), objection: makeObjection('tooCostly') });
     }
-  return steps;
+  return yield* omitIdle(searcher, yield* omitHarmful(searcher, [], steps), found, limits, others);
+}
+
+/** Drops steps, the last one first, until the user's run is no worse with them than with `base` alone. */
+export function* omitHarmful(
+  searcher: FixSearcher,
+  base: Plan,
+  steps: readonly FixStep[],
+): Steps<readonly FixStep[]> {
+  const before = (yield* searcher.measure(base, searcher.own, 'lost'))!;
+  const written = (yield* searcher.measure([], searcher.own, 'lost'))!;
+  function* harms(some: readonly FixStep[]): Steps<boolean> {
+    const after = yield* searcher.measure([...base, ...listMoves(some)], searcher.own, 'lost');
+    if (after === null) return true;
+    return base.length === 0 ? isWorseRun(before, after, failureKinds) : spoilsFix(written, before, after);
+  }
+  if (steps.length === 0 || !(yield* harms(steps))) return steps;
+  for (const step of steps.toReversed()) {
+    const others = steps.filter((each) => each !== step);
+    if (!(yield* harms(others))) return others;
+  }
+  return yield* omitHarmful(searcher, base, steps.slice(0, -1));
 }
 
 /**
@@ -106,16 +127,17 @@ export function* omitIdle(
   others: readonly FixCase[],
 ): Steps<readonly FixStep[]> {
   const isIntact = kept.length === chosen.length && kept.every((step, nth) => step === chosen[nth]);
-  const needs = new Map<FixStep, NonNullable<FixStep['need']>>();
+  const needs = new Map<FixStep, StepNeed>();
   let steps = kept;
   for (const step of kept) {
     if (step.need === undefined) continue;
-    const isDoubtful =
-      !isIntact || steps !== kept || (step !== kept.at(-1) && others.includes(step.need.each));
+    const { each: needy, checked } = step.need;
+    const isForOtherRun = others.includes(needy) || (checked !== undefined && needy !== searcher.own);
+    const isDoubtful = !isIntact || steps !== kept || (step !== kept.at(-1) && isForOtherRun);
     if (!isDoubtful) continue;
     const each = yield* findGainingCase(searcher, steps, step, limits, [searcher.own, ...others]);
     if (each === undefined) steps = omit(steps, step);
-    else needs.set(step, { ...step.need, each });
+    else if (each !== needy) needs.set(step, { kind: step.need.kind, each });
   }
   // The screen quotes a step's gain from the run that it needs, which may now be another one.
   return steps.map((step) => (needs.has(step) ? { ...step, need: needs.get(step)! } : step));
@@ -138,11 +160,15 @@ function* findGainingCase(
   cases: readonly FixCase[],
 ): Steps<FixCase | undefined> {
   const [without, whole] = [listMoves(omit(steps, step)), listMoves(steps)];
-  const { kind, each: needy } = step.need!;
-  const limit = limits.find((one) => one.kind === kind);
+  const { kind, each: needy, checked } = step.need!;
+  const limit = (checked ? CHECK_LIMITS : limits).find((one) => one.kind === kind);
   // The step is kept if it is against a partitioned ending, which a race decides, or if its total shrinks. The
   // problems compared below do not cover messages at risk or a full node.
-  if (kind === 'partitioned' || limit === undefined || (yield* searcher.gains(without, whole, limit, needy)))
+  if (
+    kind === 'partitioned' ||
+    limit === undefined ||
+    (yield* searcher.gains(without, whole, limit, checked ?? needy))
+  )
     return needy;
   for (const each of new Set([needy, ...cases])) {
     const comparison = yield* searcher.compare(without, whole, each);
@@ -162,9 +188,10 @@ function* isTooCostly(
 ): Steps<boolean> {
   const kind = findSummedKind(cost.kind);
   if (step.need === undefined || kind === undefined) return false;
-  const { kind: needed, each: needy } = step.need;
-  // A step is kept without a further run if it is for a more serious damage, or for one of the user's expectations.
-  const isExpected = limits.some((limit) => limit.kind === needed && limit.isExpected);
+  const { kind: needed, each: needy, checked } = step.need;
+  // A step is kept without a further run if it is for a more serious damage, or if the check needs it.
+  const isExpected =
+    checked !== undefined || limits.some((limit) => limit.kind === needed && limit.isExpected);
   if (isExpected || needed === 'partitioned' || listGraver(kind).includes(needed)) return false;
   if (needed === kind && failureKinds.includes(needed)) return false;
   // A step against refused messages is not blamed for a longer wait. Nobody waits for a message that was never sent, so

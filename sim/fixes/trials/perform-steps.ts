@@ -24,7 +24,7 @@ export function* performSteps<Result>(
 ): Pausing<Result> {
   let step = steps.next();
   while (step.done !== true) {
-    runner.onRunsLeft?.(trials.countRunsLeft());
+    runner.onProgress?.(trials.progress);
     step = steps.next(yield* performBatch(step.value, runner));
   }
   return step.value;

@@ -27,7 +27,7 @@ import type { AnalysedRounds } from '../../runs/analysed-rounds.ts';
 /** The parts of a run that the search uses. */
 export interface TriedRun extends Pick<
   AnalysedRun,
-  'result' | 'causes' | 'problems' | 'events' | 'rehearsal' | 'stages'
+  'result' | 'causes' | 'problems' | 'events' | 'rehearsal' | 'stages' | 'check'
 > {
   /** What the maker of the run has added for readers. The search only carries it along, so that advice can quote it. */
   readonly narration?: unknown;
@@ -44,8 +44,16 @@ export function toTriedRun(run: TriedRun | null): TriedRun | null {
       ...(run.narration !== undefined && { narration: run.narration }),
       ...(run.rehearsal && { rehearsal: run.rehearsal }),
       ...(run.stages && { stages: run.stages }),
+      ...(run.check && { check: run.check }),
     }
   );
+}
+
+export interface SearchProgress {
+  /** The edits of each step that has been chosen so far. The other runs have not verified them yet. */
+  readonly steps: readonly Edits[];
+  /** About how many runs remain, if no further step is needed. */
+  readonly runsLeft: number;
 }
 
 export interface ScenarioRunner {
@@ -57,8 +65,7 @@ export interface ScenarioRunner {
   readonly run: (scenario: Scenario, seed?: number) => TriedRun;
   /** The command line for such a run. */
   readonly command: (reading: RereadOptions, seed?: number) => string;
-  /** Called before each run with about the most runs that can follow it. */
-  readonly onRunsLeft?: ((runs: number) => void) | undefined;
+  readonly onProgress?: ((progress: SearchProgress) => void) | undefined;
   /** Set if the scenario is a reduced one. Advice then has to cover the queues and clients that were left out. */
   readonly representatives?: Representatives | undefined;
 }
@@ -113,6 +120,16 @@ export function* toRounds<Result, Run extends TriedRun = AnalysedRun>(
   return step.value;
 }
 
+/** Makes the pilot runs of these rounds as trials. */
+export function* runPilots<Result>(trials: Trials, rounds: AnalysedRounds<Result, TriedRun>): Steps<Result> {
+  let round = rounds.next();
+  for (; round.done !== true; round = rounds.next()) {
+    const pilots = yield* joinSteps(round.value.scenarios.map((pilot) => trials.run(pilot, [], null)));
+    for (const [nth, pilot] of pilots.entries()) round.value.onRun(nth, pilot);
+  }
+  return round.value;
+}
+
 /** The circumstances in which a setup is run. */
 export interface TrialCase {
   readonly seed: number;
@@ -124,6 +141,8 @@ export interface TrialCase {
   readonly isLight?: boolean;
   /** With `isLight`: the length limits that go with the lower rates. */
   readonly lowerLimits?: LighterLoad['lowerLimits'];
+  /** The scenario of the user's file, if the search began with a variation of it. */
+  readonly base?: Scenario | undefined;
   /** With `isLight`: the same case at the user's traffic. */
   readonly full?: TrialCase;
 }
@@ -171,6 +190,8 @@ export class Trials {
   readonly baseline: Trial;
   /** True once a run was beyond the budget. */
   hasSkippedRuns = false;
+  /** The search sets it with each step, and each run counts it down. */
+  progress: SearchProgress = { steps: [], runsLeft: 1 };
   private readonly scenarios = new Map<string, Scenario | null>();
   private readonly trials = new Map<TrialCase, Map<string, Trial | null>>();
   private readonly runs = new Map<string, TriedRun | null>();
@@ -228,10 +249,9 @@ export class Trials {
   }
 
   /** The scenario with these changes; null if it is not valid. */
-  apply(changes: readonly Change[]): Scenario | null {
-    return getOrInsert(this.scenarios, identify(changes), () => {
-      const [scenario = null, ...others] =
-        tryIfValid(() => this.read(toRereadOptions(this.scenario, changes))) ?? [];
+  apply(changes: readonly Change[], base = this.scenario): Scenario | null {
+    return getOrInsert(this.scenarios, `${base === this.scenario}\n${identify(changes)}`, () => {
+      const [scenario = null, ...others] = tryIfValid(() => this.read(toRereadOptions(base, changes))) ?? [];
       // A change is invalid if it needs a feature that the model has, but the user's release lacks.
       const needsLaterRelease =
         scenario?.lacking?.some((lack) => !this.scenario.lacking?.includes(lack)) === true;
@@ -263,7 +283,7 @@ export class Trials {
     if (!fitsCase(edits, each)) return null;
     const fixed = each.lowerLimits && this.apply(changes);
     const variation = fixed ? [...each.changes, ...each.lowerLimits(fixed)] : each.changes;
-    const varied = this.apply([...changes, ...variation]);
+    const varied = this.apply([...changes, ...variation], each.base);
     const scenario = varied && each.stage ? each.stage(varied) : varied;
     const isAffordable = isCheap(each)
       ? this.spent < this.budget + BUDGET.overdraft
@@ -309,6 +329,7 @@ export class Trials {
         events: isKnown ? 0 : expected,
       };
       this.made.set(name, toTriedRun(run));
+      this.progress = { ...this.progress, runsLeft: Math.max(1, this.progress.runsLeft - 1) };
       this.spent += (run?.events ?? 0) - expected;
       this.runs.set(key, toTriedRun(run));
       if (

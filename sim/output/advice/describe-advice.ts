@@ -1,5 +1,5 @@
 /** Words the advice of an answer, from the fix that the search has found and measured. */
-import { formatCounted, list } from '../../text/phrases.ts';
+import { formatCounted, list, quoteFew } from '../../text/phrases.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { AnalysedResult, Failure } from '../../analysis/result/result.ts';
 import type { Claim } from '../../analysis/result/claim.ts';
@@ -32,6 +32,7 @@ import { listChanges } from '../../fixes/edits/edit.ts';
 import { listLines } from '../fix-text/edit-lines.ts';
 import { tabulateOtherRuns } from '../scorecard/other-runs-table.ts';
 import { translateTestedLines } from '../fix-text/for-release.ts';
+import { describeCheckOutcome, UNCHECKED } from './check-outcome.ts';
 
 const ONLY_MOVES = 'This is no cure: as many messages go unprocessed as before.';
 const ONLY_MITIGATES = 'This lessens the damage, but leaves its cause.';
@@ -94,10 +95,12 @@ export function describePrevention(found: FoundAdvice, ofFailures?: CoverageWord
   const choices = describeChoices(found);
   const change = patch ? describePatch(found, patch) : describeNoFix(found, choices?.choice);
   const { sentence, claims = [], caveats = [] } = change;
+  const check = describeCheckOutcome(found);
   return {
     ...change,
     sentence: ofFailures && patch && choices ? `${sentence} ${choices.choice.sentence}` : sentence,
     ...choices,
+    ...(check && { check }),
     tried,
     settled: untested.length === 0 && !hasSkippedRuns,
     claims,
@@ -128,6 +131,7 @@ function describePatch(found: FoundAdvice, patch: TestedPatch): PreventiveAdvice
     reduction && steps.length > 1 && `The steps were chosen ${describeReduction(reduction)}.`,
     onlyMoves ? ONLY_MOVES : patch.leavesCause && ONLY_MITIGATES,
     unconvertible,
+    describeUnconfirmed(patch.unconfirmedServices),
     procedure || describeOpenFactor(found.openFactor),
   ];
   const [replay] = describeReplay(run.result);
@@ -166,7 +170,8 @@ function describePatch(found: FoundAdvice, patch: TestedPatch): PreventiveAdvice
       patch.isCutOff ? 'With the change, "settle" ends the run before the cluster has settled.' : '',
       patch.isUnproven ? 'No other run of the fix could be made to its end.' : '',
       ...(onlyMoves ? describeRefused(found) : []),
-      describeUnmet(patch.unmet.map((nth) => listWordedFailures(fixed)[nth]!)),
+      found.check ? '' : describeUnmet(patch.unmet.map((nth) => listWordedFailures(fixed)[nth]!)),
+      found.check?.verdict === 'unknown' ? UNCHECKED : '',
       describeUntested(found),
       patch.isAudited ? '' : 'The change could not be checked for new audit findings.',
     ].filter((text) => text !== ''),
@@ -210,6 +215,12 @@ function describeOwnPrice(
   const { worse } = compareScorecards([before], [after]);
   const metrics = list(worse.map((column) => contrastScorecards([before], [after], [column])));
   return metrics && `${metrics} in this run`;
+}
+
+function describeUnconfirmed(services: readonly string[]): string {
+  if (services.length === 0) return '';
+  const verb = services.length === 1 ? 'publishes' : 'publish';
+  return `${quoteFew(services, 'services')} still ${verb} without confirms, so another fault can lose messages there.`;
 }
 
 function describeUnmet(unmet: readonly Failure[]): string {

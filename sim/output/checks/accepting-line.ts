@@ -7,7 +7,7 @@ import {
   type ProofGapKind,
   isTimeMetric,
 } from '../../scenario/results.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import {
   type Scorecard,
   type AnyScorecard,
@@ -61,7 +61,10 @@ export interface CheckedRunSummary {
   readonly failsOtherwise: boolean;
 }
 
-export function summariseChecks(result: RunResult, { checked }: Judgement): CheckedRunSummary {
+export function summariseChecks(
+  result: AnalysedResult,
+  { checked }: Pick<Judgement, 'checked'>,
+): CheckedRunSummary {
   const { scorecard, failures, work } = result;
   const failed = checked.filter(({ held }) => !held);
   const failedColumns = failed.flatMap(({ column }) => column ?? []);

@@ -1,6 +1,6 @@
 /** Finds the queues and workloads that have a run's damage, so that an `Accept` line allows it nowhere else. */
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import { findGroupColumn, type ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
@@ -21,7 +21,7 @@ export interface PlacedDamage extends Pick<JobGroup, 'queue' | 'consumers' | 'pu
 export type DamagePlace = readonly [section: 'queues' | 'workloads', name: string];
 
 export function listPlacedDamage(
-  { work, messages }: RunResult,
+  { work, messages }: AnalysedResult,
   checked: readonly CheckedExpectation[],
 ): readonly PlacedDamage[] {
   // The groups of a check are copies if the run was made by a worker, so they are compared by their content.

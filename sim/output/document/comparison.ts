@@ -54,7 +54,10 @@ export function describeOpenChoice({ kind, choice }: Advice): string {
 }
 
 export function listRemains(advice: Advice | null): readonly string[] {
-  return (advice?.claims ?? []).flatMap(({ kind, text }) => (kind === 'remains' ? text : []));
+  const { claims = [], check, step_table: steps } = advice ?? {};
+  // Tested steps open with the sentence on the check.
+  const ofCheck = check?.passes === false && steps === undefined ? [check.sentence] : [];
+  return [...ofCheck, ...claims.flatMap(({ kind, text }) => (kind === 'remains' ? text : []))];
 }
 
 /** The last row of `map` has more lengths than the search for the fix, so it states what both have found. */

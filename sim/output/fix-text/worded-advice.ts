@@ -90,6 +90,7 @@ export function wordAdvice(
     groupByWording(remaining);
   return {
     opening: [
+      ...(advice.check?.passes === false ? [advice.check.sentence] : []),
       ...(unhelped ? [`The fix does not help against ${nameProblems([unhelped], { words })}.`] : []),
       ...(replay === undefined ? [] : [replay]),
     ],
@@ -101,6 +102,7 @@ export function wordAdvice(
       ...table.remarks,
       ...describeOverall(table, words),
       ...(advice.other_runs ? [summariseOtherRuns(advice.other_runs, left)] : []),
+      ...(advice.check?.passes === true ? [advice.check.sentence] : []),
     ],
     rows: [
       ...groups

@@ -5,22 +5,26 @@ import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { readMeasure } from '../../analysis/scorecard/claims.ts';
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
 import { hasProblem, type ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
-import { capitalise, formatCounted, formatInSeconds, formatNumber, list } from '../../text/phrases.ts';
+import { capitalise, formatCounted, formatInSeconds, list } from '../../text/phrases.ts';
 import { formatScorecardCell } from './scorecard-table.ts';
 
-/** What runs with the damage did, and what the fix brings if it adds to it. The worst damage is first. */
+/** A regular verb, and the words after it. */
+type RunAction = readonly [verb: string, rest: string];
+
+/** What runs with the damage did, and what they do if the fix adds to it. The worst damage is first. */
 const WORDS = {
-  lost: ['lost messages', 'more lost messages'],
-  dropped: ['dropped messages', 'more dropped messages'],
-  ends: ['ended partitioned or down', 'a worse ending'],
-  stuck: ['left messages stuck', 'more stuck messages'],
-  not_recovered: ['left a client stalled', 'more stalled clients'],
-  unconfirmed: ['left messages unconfirmed or stuck', 'more unconfirmed messages'],
-  parked: ['parked messages', 'more parked messages'],
-  outage: ['had an outage', 'a longer outage'],
-  refused: ['left messages unsent', 'more unsent messages'],
-  duplicates: ['repeated messages', 'more duplicates'],
-} as const satisfies Partial<Record<ScorecardColumn, readonly [string, string]>>;
+  lost: ['lost messages', ['lose', 'more messages']],
+  dropped: ['dropped messages', ['drop', 'more messages']],
+  ends: ['ended partitioned or down', ['end', 'partitioned or down']],
+  stuck: ['left messages stuck', ['leave', 'more messages stuck']],
+  not_recovered: ['left a client stalled', ['leave', 'more clients stalled']],
+  unconfirmed: ['left messages unconfirmed or stuck', ['leave', 'more messages unconfirmed']],
+  parked: ['parked messages', ['park', 'more messages']],
+  outage: ['had an outage', ['wait', 'longer']],
+  refused: ['left messages unsent', ['leave', 'more messages unsent']],
+  duplicates: ['repeated messages', ['repeat', 'more messages']],
+} as const satisfies Partial<Record<ScorecardColumn, readonly [did: string, adds: RunAction]>>;
+const BACKS_OFF: RunAction = ['back', 'off for longer'];
 
 type WordedColumn = keyof typeof WORDS;
 
@@ -41,7 +45,7 @@ export function summariseOtherRuns(others: OtherRuns, left: readonly string[] = 
   return [
     `Of ${formatCounted(runs.length, 'other run')}, ${first}.`,
     ...rest.filter(isLeft).map((row) => `${capitalise(describeRow(row))}.`),
-    ...(costs.length === 0 ? [] : [`The fix brings ${list(costs)}.`]),
+    ...(costs.length === 0 ? [] : [`With the fix, ${list(costs)}.`]),
   ].join(' ');
 }
 
@@ -64,11 +68,11 @@ function describeCost({ runs, rows }: OtherRuns, column: WordedColumn): readonly
     (spreads && hasProblem(after, column) && !hasProblem(before, column)) ||
     (isSubstantial(column, readMeasure(after, column)) &&
       compareScorecards([before], [after]).worse.includes(column));
-  const nameCost = (run: OtherRun): string =>
-    column === 'outage' && run.backs_off ? 'a longer backoff' : WORDS[column][1];
-  return [...groupBy(runs.filter(isWorse), nameCost)].map(([cost, alike]) => {
+  const nameCost = (run: OtherRun): RunAction =>
+    column === 'outage' && run.backs_off ? BACKS_OFF : WORDS[column][1];
+  return [...groupBy(runs.filter(isWorse), nameCost)].map(([[verb, rest], alike]) => {
     const worse = alike.map(({ after }) => after.scorecard);
     const size = column === 'outage' ? ` (${formatScorecardCell(worse, column, formatInSeconds).text})` : '';
-    return `${cost} in ${formatNumber(worse.length)}${size}`;
+    return `${formatCounted(worse.length, 'run')} ${verb}${worse.length === 1 ? 's' : ''} ${rest}${size}`;
   });
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ServiceNode } from '../../../sim/analysis/result/services.ts';
 import { summariseChecks } from '../../../sim/output/checks/accepting-line.ts';
 import { checkServices } from '../../../sim/analysis/checks/expect-services.ts';
-import { keepUpperLimits } from '../../../sim/commands/run/varied-expectations.ts';
+import { keepUpperLimits } from '../../../sim/analysis/checks/varied-limits.ts';
 import { describeCheck } from '../../../sim/output/checks/describe-check.ts';
 import { loadText, simulate } from '../../simulation.ts';
 import { CRASHES, TWO_PIPELINES } from '../../language/two-pipelines.ts';

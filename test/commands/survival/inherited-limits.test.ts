@@ -1,7 +1,7 @@
 // An upper limit in `expect` also covers the faults that `survives` adds, unless `under_faults` replaces it.
 import { expect, test } from 'vitest';
 import { formatAcceptance, SurvivalCheck } from '../../../sim/commands/survival/index.ts';
-import { keepUpperLimits } from '../../../sim/commands/run/varied-expectations.ts';
+import { keepUpperLimits } from '../../../sim/analysis/checks/varied-limits.ts';
 import { loadText, simulate } from '../../simulation.ts';
 
 const load = (expected: string) =>

@@ -161,6 +161,7 @@ function writeAdvice(advice: Advice): JsonAdvice {
         })),
       },
     }),
+    ...(advice.check && { passes_check: advice.check.passes }),
     set,
     command,
     lines,

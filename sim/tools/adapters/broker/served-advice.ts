@@ -38,7 +38,7 @@ function findTestedAdvice(scenario: Scenario, { result: served }: ScenarioRun): 
     diagnosis.hazard !== served.diagnosis.hazard
   )
     return null;
-  const advice = addRemedies(alone, run).result.answer.do_this;
+  const advice = addRemedies(alone, run, { check: null }).result.answer.do_this;
   if (advice?.set === undefined) return advice;
   return {
     ...advice,
