@@ -10,7 +10,7 @@ import { FixSearcher } from '../../../sim/fixes/search/searcher.ts';
 import { Trials } from '../../../sim/fixes/trials/trials.ts';
 import { loadText, simulate } from '../../simulation.ts';
 
-export function createTrials(text: string): Trials {
+function createTrials(text: string): Trials {
   const scenario = loadText('offers.yaml', `name: offers\n${text}`)[0]!;
   return new Trials(scenario, simulate(scenario), createReader(scenario));
 }
