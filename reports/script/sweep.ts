@@ -49,7 +49,7 @@ export function startSweepPage(): void {
   }
   markSelected(selected);
   followViewKey('cell', (number) => {
-    if (runs[Number(number) - 1] !== undefined) show(Number(number) - 1);
+    if (runs[Number(number) - 1]) show(Number(number) - 1);
   });
 
   addPictureButton(() => picture);

@@ -4,8 +4,7 @@ import type { Recommendation, SweepCell, SweepReport } from '../../sim/analysis/
 import type { DrawnConfiguration } from '../../sim/output/document/stacked-runs.ts';
 import { ROWS_MAX } from './label.ts';
 import type { LengthMap } from '../../sim/analysis/result/length-map.ts';
-import { dependsOnLength } from '../../sim/analysis/sweep/map-outcomes.ts';
-import { hasWinner } from '../../sim/analysis/sweep/judge-choice.ts';
+import { findDrawnChoice, selectDrawnOnMap } from '../../sim/analysis/sweep/contest.ts';
 import { mapWrittenRuns, markRows, type RowMarks } from '../../sim/output/sweep/map-rows.ts';
 
 export interface Compared {
@@ -36,31 +35,27 @@ export function findOnlyChoice(report: SweepReport): number | null {
 const ALL_DRAWN_MAX = 4;
 const BEST_DRAWN = 3;
 
-/**
- * The case that a large matrix draws: the first in which some configuration beats another under the fault as written.
- */
-export function findDrawnChoice(report: SweepReport): Recommendation | undefined {
-  const { recommendations } = report.written ?? report;
-  return recommendations.find(hasWinner) ?? recommendations[0];
-}
-
 /** The configurations that get a timeline, in the order of the matrix. */
 export function selectDrawn(
   report: SweepReport,
 ): readonly (DrawnConfiguration & { readonly cell: number })[] {
-  const { cells } = report;
+  const { cells, contenders } = report;
   // Different files get no timelines, because their events have no common time axis.
   if (new Set(cells.map(({ file }) => file)).size > 1) return [];
-  const choice = findDrawnChoice(report);
-  const pool = choice && cells.length > ALL_DRAWN_MAX ? choice.compared : [...cells.keys()];
-  const ranked = rankRivals(report, choice).filter((nth) => pool.includes(nth) && cells[nth]!.drawn);
-  const chosen = pool.length > ALL_DRAWN_MAX ? putRepeatsLast(ranked, cells).slice(0, BEST_DRAWN) : ranked;
-  return chosen
+  return ((contenders && selectDrawnOnMap(contenders)) ?? selectDrawnAsWritten(report))
     .toSorted((a, b) => a - b)
     .map((cell) => {
       const { name, drawn, scorecards } = cells[cell]!;
       return { cell, name, drawn: drawn!, scorecards };
     });
+}
+
+function selectDrawnAsWritten(report: SweepReport): readonly number[] {
+  const { cells } = report;
+  const choice = findDrawnChoice(report.recommendations);
+  const pool = choice && cells.length > ALL_DRAWN_MAX ? choice.compared : [...cells.keys()];
+  const ranked = rankRivals(report, choice).filter((nth) => pool.includes(nth) && cells[nth]!.drawn);
+  return pool.length > ALL_DRAWN_MAX ? putRepeatsLast(ranked, cells).slice(0, BEST_DRAWN) : ranked;
 }
 
 /** The best configuration and then its rivals, the nearest first. Without a choice, the worst come first. */
@@ -86,10 +81,9 @@ export interface ShownMap {
   readonly marks: RowMarks;
 }
 
-/** Lengths are left out if they change nothing. Of too many rows, the best ones, the worst and the fix stay. */
+/** Of too many rows, the best ones, the worst and the fix stay. */
 export function selectShownMap(report: SweepReport): ShownMap {
-  const { length_map: varied } = report.answer;
-  const whole = varied && dependsOnLength(varied) ? varied : mapWrittenRuns(report.cells);
+  const whole = report.answer.length_map ?? mapWrittenRuns(report.cells);
   const { order } = selectCompared(report);
   const marks = markRows(report);
   const kept = new Set([...order.slice(0, ROWS_MAX), report.recommendations[0]?.cell, report.worst[0]?.cell]);

@@ -9,7 +9,8 @@ import type { Drawings } from '../page/render-page.ts';
 import { loadPackedPlayPage, loadPageScript, renderJsonBlock } from '../page/script.ts';
 import { renderOtherRuns, OTHER_RUNS_STYLE } from '../risk/other-runs.ts';
 import { renderSketchPicture } from '../sketch/draw-sketch.ts';
-import { findDrawnChoice, selectCompared, selectShownMap } from './answer.ts';
+import { findDrawnChoice } from '../../sim/analysis/sweep/contest.ts';
+import { selectCompared, selectShownMap } from './answer.ts';
 import { renderStackedRuns, STACKED_RUNS_STYLE } from '../sketch/stacked-runs.ts';
 import type { DrawnExamples } from './examples.ts';
 import { nameFaultKind } from '../../sim/output/words/fault-nouns.ts';
@@ -110,7 +111,7 @@ function renderConfigurations(report: SweepReport, examples: DrawnExamples): Htm
     };
   });
   const hasCases = report.recommendations.length > 1;
-  const taken = hasCases ? findDrawnChoice(report)!.cell : selectCompared(report).taken;
+  const taken = hasCases ? findDrawnChoice(report.recommendations)!.cell : selectCompared(report).taken;
   return renderStackedRuns(
     runs,
     Math.max(

@@ -5,7 +5,11 @@ import { type Room, layOutBands, encodeColumns } from './chart-style.ts';
 import { MAP_TONES } from '../../sim/output/document/configurations.ts';
 import { colour, chooseTextColour, type ColourName } from '../page/palette.ts';
 import { nameFaultKind } from '../../sim/output/words/fault-nouns.ts';
-import { classifyMapCell, listMapOutcomes, type MapOutcome } from '../../sim/analysis/sweep/map-outcomes.ts';
+import {
+  classifyMapCell,
+  listShownOutcomes,
+  type MapOutcome,
+} from '../../sim/analysis/sweep/map-outcomes.ts';
 import { formatColumnHeading, formatMapCell, MAP_OUTCOMES } from '../../sim/output/sweep/map-outcomes.ts';
 import type { RowMarks } from '../../sim/output/sweep/map-rows.ts';
 import { summariseWorst } from '../../sim/output/scorecard/scorecard-words.ts';
@@ -16,6 +20,7 @@ const TIGHT_FONT_PX = 10;
 
 function chooseColours(outcome: MapOutcome): Record<'ground' | 'text', ColourName> {
   if (outcome === 'clean') return { ground: 'running', text: 'ink' };
+  if (outcome === 'not_run') return { ground: 'page', text: 'muted' };
   // A publisher knows of these, so they must not look like a loss.
   if (outcome === 'unconfirmed') return { ground: 'unsureGround', text: 'ink' };
   return { ground: chooseTextColour(MAP_TONES[outcome]), text: 'page' };
@@ -38,7 +43,7 @@ export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, r
       return { row, column, configuration: name, seconds: columns[column]!.seconds, outcome, text };
     }),
   );
-  const domain = [...listMapOutcomes(rows)];
+  const domain = [...listShownOutcomes(rows)];
   const paint = (part: 'ground' | 'text') =>
     ({
       field: 'outcome',

@@ -4,8 +4,6 @@ import type { Scorecard, WorstScorecard } from './measured-run.ts';
 export interface LengthMap {
   /** `partition`, `freeze`, `outage`. */
   readonly fault: string;
-  /** Of every publisher in every cell. Absent unless they share one whole number. */
-  readonly ratePerSecond?: number;
   /** The shortest fault first. */
   readonly columns: readonly LengthColumn[];
   /** The configurations in the order of the matrix, and then the tested fix. */
@@ -20,12 +18,15 @@ export interface MovedMap extends LengthMap {
   readonly where: string;
   /** The row that was chosen until it did worse here. */
   readonly weakRow: number;
+  /** True if another configuration beats that row here, so that this placement ranks too. */
+  readonly changesChoice: boolean;
 }
 
-/** One fault, which all rows meet with the same seeds. */
+/** One fault. The rows that run it begin with the same seed. */
 export interface LengthColumn {
   /** The length of the fault. Null for the runs as written, if no other length was tried. */
   readonly seconds: number | null;
+  /** The most that a cell has. */
   readonly seeds: number;
   readonly isWritten: boolean;
   /** False if the recommendation does not depend on it. */
@@ -40,11 +41,16 @@ export interface LengthRow {
   readonly isFix: boolean;
   /** The longest outage of the runs in which clients recovered; endless if they never do after the longest fault. */
   readonly outage: Scorecard['outage'];
-  /** One for each column; null if none of its runs could be made. */
-  readonly cells: readonly (LengthCell | null)[];
+  /**
+   * One for each column. It is undefined if it was not run, because the configuration could no longer win, and null if
+   * none of its runs could be made.
+   */
+  readonly cells: readonly (LengthCell | null | undefined)[];
 }
 
 export interface LengthCell {
+  /** The number of seeds that were tried. */
+  readonly seeds: number;
   /** The worst of each figure over the seeds. It is incomplete if a run is missing. */
   readonly scorecard: WorstScorecard;
   /** The worst of the runs, which a reader can open. Its figures may be smaller than those of the cell. */

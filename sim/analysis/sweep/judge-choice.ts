@@ -1,5 +1,5 @@
 /** Whether the configuration that ranks first may be recommended, and how good it is. */
-import type { LengthCell, LengthMap, LengthRow } from '../result/length-map.ts';
+import type { LengthMap, LengthRow } from '../result/length-map.ts';
 import { INCOMPLETE, rateSummary } from '../result/problem-summary.ts';
 import type { Rating } from '../result/result.ts';
 import {
@@ -20,22 +20,8 @@ export interface MappedFacts {
   readonly map: LengthMap;
   /** The configurations with the figures by which they were ranked. */
   readonly contenders: readonly SweepCell[];
-  readonly ranksByLightTraffic?: boolean | undefined;
-  /** True if each contender has its worst figures of the placements that overturned a choice. */
-  readonly ranksByPlacement?: boolean | undefined;
-  /** For columns with light traffic: the same cells with the written traffic. */
-  readonly heavyCells?: readonly HeavyCell[];
   /** True if the length at which the fault ends as it is detected could not be tried. */
   readonly hasUnmappedRace?: boolean;
-  /** True if only the written fault ran with the written traffic. */
-  readonly isTrafficTooHeavy?: boolean;
-}
-
-interface HeavyCell {
-  readonly row: number;
-  readonly column: number;
-  /** Null if none of its runs could be made. */
-  readonly cell: Pick<LengthCell, 'scorecard'> | null;
 }
 
 export interface RankedCells {
@@ -105,13 +91,9 @@ export function bringsRisk({ cell, compared }: Recommendation, cells: readonly S
 /** True if the configuration does damage, or may with another fault length or winner of a split-brain. */
 function mayDoWorse(nth: number, { cells, mapped }: Pick<RankedCells, 'cells' | 'mapped'>): boolean {
   const cell = cells[nth]!;
-  const hasDamage = ({ scorecards }: SweepCell): boolean =>
-    scorecards.some((scorecard) => classifyMapCell({ scorecard }) !== 'clean');
-  if (mapped === undefined) return hasDamage(cell) || missesDetection(cell);
-  // The runs as written count too, because the map's row may have had lighter traffic.
-  return (
-    !isCleanRow(findWorstMap(mapped.map, nth).rows[nth]!) || [cell, mapped.contenders[nth]!].some(hasDamage)
-  );
+  const hasDamage = cell.scorecards.some((scorecard) => classifyMapCell({ scorecard }) !== 'clean');
+  if (mapped === undefined) return hasDamage || missesDetection(cell);
+  return !isCleanRow(findWorstMap(mapped.map, nth).rows[nth]!);
 }
 
 /** The rating of the worst run of any recommended configuration. Any stalled or unfinished run rules out `good`. */

@@ -1,5 +1,5 @@
 /** What each cell of a map shows, such as a loss or a lasting partition, and how rows compare by that. */
-import type { LengthMap, LengthRow } from '../result/length-map.ts';
+import type { LengthColumn, LengthMap, LengthRow } from '../result/length-map.ts';
 import type { AnyScorecard } from '../result/measured-run.ts';
 import { type ProblemKind, sortByProblem } from '../result/problem-order.ts';
 import { compareSeverity } from '../scorecard/run-order.ts';
@@ -24,6 +24,7 @@ const OUTCOME_RULES = {
   unknown: { ranksAs: 'unconfirmed', read: ({ isIncomplete }) => isIncomplete },
   parked: { ranksAs: 'parked', read: ({ parked }) => parked },
   clean: { ranksAs: null, read: () => true },
+  not_run: { ranksAs: null, read: () => false },
 } as const satisfies Record<string, OutcomeRule>;
 
 export type MapOutcome = keyof typeof OUTCOME_RULES;
@@ -33,7 +34,7 @@ const outcomes = sortByProblem(
   (each) => OUTCOME_RULES[each].ranksAs,
 );
 
-export type ScoredCell = { readonly scorecard: AnyScorecard } | null;
+export type ScoredCell = { readonly scorecard: AnyScorecard } | null | undefined;
 
 /** 0 for the worst. Messages at stake weigh as lost. */
 export function rankMapOutcome(outcome: MapOutcome): number {
@@ -41,17 +42,39 @@ export function rankMapOutcome(outcome: MapOutcome): number {
 }
 
 export function classifyMapCell(cell: ScoredCell): MapOutcome {
+  if (cell === undefined) return 'not_run';
   return cell === null ? 'unknown' : outcomes.find((each) => OUTCOME_RULES[each].read(cell.scorecard))!;
 }
 
-/** The outcomes that these rows show, the worst first. */
+/** The outcomes of the cells that were run, the worst first. */
 export function listMapOutcomes(rows: readonly LengthRow[]): readonly MapOutcome[] {
+  return listShownOutcomes(rows).filter((each) => each !== 'not_run');
+}
+
+/** Also has `not_run`, for a legend. */
+export function listShownOutcomes(rows: readonly LengthRow[]): readonly MapOutcome[] {
   const shown = new Set(rows.flatMap(({ cells }) => cells.map(classifyMapCell)));
   return outcomes.filter((each) => shown.has(each));
 }
 
+/** True if the cells that were run are clean. Of a dropped row, this says nothing about the other lengths. */
 export function isCleanRow(row: LengthRow): boolean {
   return listMapOutcomes([row])[0] === 'clean';
+}
+
+/** True if the configuration was spared some runs, because it could no longer win. */
+export function isDroppedRow({ cells }: LengthRow): boolean {
+  return cells.includes(undefined);
+}
+
+/** True if some configuration was beaten in another placement, so that each ranks by its worst one. */
+export function ranksByPlacement({ placements = [] }: LengthMap): boolean {
+  return placements.some(({ changesChoice }) => changesChoice);
+}
+
+/** The column whose amounts rank. */
+export function findLongestColumn({ columns }: LengthMap): LengthColumn {
+  return columns.findLast(({ isRanked }) => isRanked)!;
 }
 
 export function dependsOnLength({ rows }: LengthMap): boolean {
@@ -96,9 +119,9 @@ export function findOwnOutcome(row: LengthRow, other: LengthRow): MapOutcome | n
 
 /** The column of the row's worst cell; undefined if it has no run. */
 export function findWorstColumn({ cells }: LengthRow): number | undefined {
-  const rank = (nth: number): number => rankMapOutcome(classifyMapCell(cells[nth]!));
+  const rank = (nth: number): number => rankMapOutcome(classifyMapCell(cells[nth]));
   return [...cells.keys()]
-    .filter((nth) => cells[nth] !== null)
+    .filter((nth) => cells[nth])
     .toSorted(
       (a, b) =>
         rank(a) - rank(b) ||

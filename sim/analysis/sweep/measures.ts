@@ -1,5 +1,6 @@
 /** Compares configurations by their scorecards, and detects a lead that is only apparent. */
 import { SHORT_TICK } from '../../catalog/rules/liabilities.ts';
+import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import { compareRanges, getTimingNoise, NO_NOISE } from '../result/compare-sizes.ts';
 import { LONG_DELAY_US } from '../result/ordering.ts';
 import { countEvaded } from '../result/work-done.ts';
@@ -106,7 +107,10 @@ export function findLead(own: Contender, rival: Contender): ScorecardColumn | 'l
 }
 
 /** Says whether the tick time of `own` is lower or higher than both the default and the rival's. Null if neither. */
-function compareTicks({ ticktimeOffsetUs: own = 0 }: Contender, { ticktimeOffsetUs: rival = 0 }: Contender) {
+export function compareTicks(
+  { ticktimeOffsetUs: own = 0 }: Contender,
+  { ticktimeOffsetUs: rival = 0 }: Contender,
+) {
   if (own < Math.min(0, rival)) return 'lower';
   return own > Math.max(0, rival) ? 'higher' : null;
 }
@@ -187,10 +191,16 @@ export function isEvading(own: Contender, rival: Contender): boolean {
   );
 }
 
+/** A map ranks its configurations again after each column, when most of them have not changed. */
+const knownWins = new WeakMap<Contender, WeakMap<Contender, boolean>>();
+
+function beats(own: Contender, rival: Contender): boolean {
+  const wins = getOrInsert(knownWins, own, () => new WeakMap<Contender, boolean>());
+  return getOrInsert(wins, rival, () => findLead(own, rival) !== null && !isEvading(own, rival));
+}
+
 /** Negative if `a` is better, positive if `b` is, and 0 if neither is. */
 export function compareCells(a: Contender, b: Contender): number {
-  const beats = (own: Contender, rival: Contender): boolean =>
-    findLead(own, rival) !== null && !isEvading(own, rival);
   return Number(beats(b, a)) - Number(beats(a, b));
 }
 

@@ -233,12 +233,8 @@ export interface SweepReport extends MeasuredSweep {
   readonly recommendations: readonly Recommendation[];
   /** True if runs that a choice depends on were not made. The answer then recommends nothing. */
   readonly isWithheld?: true | undefined;
-  /** The answer and the choices that follow from the written fault alone. Present with a map, and if `isWithheld`. */
-  readonly written?: Pick<SweepReport, 'answer' | 'recommendations'>;
   /** `cells` with the figures by which a map has ranked them. Absent without a map. */
   readonly contenders?: readonly SweepCell[];
-  readonly ranksByLightTraffic?: boolean | undefined;
-  readonly ranksByPlacement?: boolean | undefined;
   /** For a single configuration: its runs, and the runs with other lengths of its fault. */
   readonly variations?: readonly TriedVariation[];
   /** The answer of the recommended configuration's worst run, with its remaining advice. Absent if none was sought. */

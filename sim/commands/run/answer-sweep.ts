@@ -1,5 +1,5 @@
 /** What follows the planned runs of a sweep: other lengths of the fault, the fix for the winner, and then the answer. */
-import type { SweepReport } from '../../analysis/sweep/sweep.ts';
+import type { MeasuredSweep, SweepReport } from '../../analysis/sweep/sweep.ts';
 import type { AsyncFeature } from '../../runner/rounds.ts';
 import type { BrokenRun, Session } from '../../runner/runner.ts';
 import { measureSweep } from './measure-sweep.ts';
@@ -23,8 +23,15 @@ export async function* answerSweep(
 ): AsyncFeature<{ readonly sweep: SweepReport; readonly brokenInMap: readonly BrokenRun[] }> {
   const { sets, rerun, isComparison } = plan;
   const findRisks = sets.length > 1 ? await session.loadRules?.() : undefined;
-  const measured = measureSweep(sets, runner.worst, rerun, findRisks);
+  const measure = (): MeasuredSweep => measureSweep(sets, runner.worst, rerun, findRisks);
   const isRead = remedies === true && listener.showsComparison === true;
+  const known = session.brokenRuns.length;
+  const sampled =
+    isRead && isComparison
+      ? yield* (await import('./map/sample-matrix.ts')).sampleMatrix(measure().cells, sets, runner, seeds)
+      : null;
+  if (sampled === null) yield* runner.addComparisonSeeds(sets);
+  const measured = measure();
   let findings: SweepFindings = {};
   let brokenInMap: readonly BrokenRun[] = [];
   if (isRead && kind === 'run' && sets.length === 1 && seeds !== undefined) {
@@ -32,10 +39,9 @@ export async function* answerSweep(
     const { varyLengths } = await import('./vary-lengths.ts');
     findings = { variations: yield* varyLengths(measured, plan, seeds) };
   } else if (isRead && isComparison) {
-    const { mapMatrix } = await import('./map/map-matrix.ts');
-    const known = session.brokenRuns.length;
-    findings = yield* mapMatrix(measured.cells, sets, { seeds, adviser: runner });
-    brokenInMap = session.brokenRuns.slice(known);
+    const { adviseMatrix } = await import('./map/advise-matrix.ts');
+    findings = yield* adviseMatrix(measured.cells, sets, sampled, runner);
+    brokenInMap = session.brokenRuns.slice(known).filter((each) => !runner.brokenAsWritten.includes(each));
     // Further runs of the map would mostly repeat the same error.
     if (brokenInMap.length > 0) listener.onBroken?.(brokenInMap[0]!);
   }

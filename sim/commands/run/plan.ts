@@ -61,6 +61,8 @@ export interface RunPlan {
   readonly isSweep: boolean;
   /** True for one file with several configurations, which people get side by side. */
   readonly isComparison: boolean;
+  /** The seeds that a configuration of that comparison gets beyond its planned one, if they are worth running. */
+  readonly extraSeeds: number;
   readonly runbook: readonly RunbookStep[] | null;
   /** The command that reruns one seed. `file` may be a copy of the scenario file. */
   readonly rerun: (set: SeedSet, seed: number, file?: string, fault?: string) => string;
@@ -94,10 +96,11 @@ export async function buildRunPlan(
     addsSeeds && isComparison && !isSweep && (seed ?? seeds) === null ? countExtraSeeds(plans) : 0;
   return {
     files,
-    sets: plans.map((plan) => new SeedSet(plan, extraSeeds, request.fault === undefined)),
+    sets: plans.map((plan) => new SeedSet(plan, request.fault === undefined)),
     total,
     isSweep,
     isComparison,
+    extraSeeds,
     runbook: steps,
     rerun: ({ plan }, own, file = plan.file, fault = request.fault) =>
       formatReplayCommand({ file, seed: own, fault, matrix: plan.scenario.matrix, ...load }),

@@ -7,7 +7,7 @@ import type { SweepReport } from '../../analysis/sweep/sweep.ts';
 import { ENGINE } from '../../runner/engine-key.ts';
 import type { SeededRunOptions } from '../../runner/engine-types.ts';
 import type { RunJob, JobEnd } from '../../runner/job.ts';
-import { type AsyncFeature, runEach } from '../../runner/rounds.ts';
+import { type AsyncFeature, type Rounds, runEach } from '../../runner/rounds.ts';
 import type { BrokenRun, Session } from '../../runner/runner.ts';
 import type { BrokenTrial } from './trial-command.ts';
 import type { ScenarioError } from '../../scenario/problem.ts';
@@ -43,7 +43,7 @@ export interface RunListener {
   /** The cluster of a set cannot form. Called once for each such set. */
   onRefused?(error: ScenarioError): void;
   onBroken?(run: BrokenRun): void;
-  /** All seeds of a set have run. Its runs are released afterwards. */
+  /** All planned seeds of a set have run. Its runs are released afterwards. */
   onSet?(set: SeedSet): void;
 }
 
@@ -58,6 +58,8 @@ export class SetRunner {
   readonly refusals: ScenarioError[] = [];
   /** Internal errors in the search for a fix. The run itself still counts. */
   readonly brokenSearches: BrokenRun[] = [];
+  /** Internal errors in the runs of the sets. */
+  readonly brokenAsWritten: BrokenRun[] = [];
   /** The first set that did not pass, or else the first. Only it keeps its run. */
   shown: SeedSet | null = null;
   private failed = 0;
@@ -78,8 +80,7 @@ export class SetRunner {
     const isSingle = plan.total === 1;
     /** The only run, which is held back until its fix and its queues at risk are known. */
     const held: { readonly set: SeedSet; readonly run: ScenarioRun; findings: FurtherFindings }[] = [];
-    const total = plan.sets.reduce((sum, { size }) => sum + size, 0);
-    session.announce({ total, status: () => `${this.failed} failed` });
+    session.announce({ total: plan.total, status: () => `${this.failed} failed` });
     const stage = remedies ? 'blamed' : 'simulated';
     const only = isSingle ? plan.sets[0] : undefined;
     const known = only ? answers.recall(stage, only.plan, only.plan.firstSeed) : null;
@@ -95,10 +96,7 @@ export class SetRunner {
               ...(onInterrupted && { onInterrupted }),
             }
           : undefined,
-        getRerun:
-          ({ set, seed }) =>
-          (file) =>
-            plan.rerun(set, seed, file),
+        getRerun: this.getRerun,
         onOutcome: (outcome, { set }) => {
           if (outcome.kind !== 'ended') return this.add(outcome, set);
           const run = set.plan.rejudge?.(outcome.run) ?? outcome.run;
@@ -125,6 +123,28 @@ export class SetRunner {
     if (remedies && !isSingle) yield* this.fixWorstSeed();
   }
 
+  /** Runs the extra seeds of a comparison for these sets, unless they have them. */
+  *addComparisonSeeds(sets: readonly SeedSet[]): Rounds<void> {
+    const lacking = sets.filter(({ extraSeeds }) => extraSeeds < this.plan.extraSeeds);
+    if (lacking.length === 0) return;
+    for (const set of lacking) set.extraSeeds = this.plan.extraSeeds;
+    yield* runEach(listJobs(lacking), {
+      getRerun: this.getRerun,
+      onOutcome: (outcome, { set }) =>
+        this.add(
+          outcome.kind === 'ended'
+            ? { ...outcome, run: set.plan.rejudge?.(outcome.run) ?? outcome.run }
+            : outcome,
+          set,
+        ),
+    });
+  }
+
+  private readonly getRerun =
+    ({ set, seed }: SeedJob) =>
+    (file?: string): string =>
+      this.plan.rerun(set, seed, file);
+
   private add(outcome: JobEnd, set: SeedSet): void {
     const { listener } = this;
     if (outcome.kind !== 'ended' || outcome.run.result.verdict !== 'passed') this.failed += 1;
@@ -143,13 +163,14 @@ export class SetRunner {
         );
     } else if (outcome.kind === 'broken') {
       set.defects += 1;
+      this.brokenAsWritten.push(this.session.brokenRuns.at(-1)!);
       // Extra seeds would mostly repeat the same error.
       if (set.defects === 1 || set.extraSeeds === 0) listener.onBroken?.(this.session.brokenRuns.at(-1)!);
     } else if ((set.refused += 1) === 1) {
       this.refusals.push(outcome.error);
       listener.onRefused?.(outcome.error);
     }
-    if (set.ended === set.size) this.complete(set);
+    if (set.ended === set.plan.seeds) this.complete(set);
   }
 
   private complete(set: SeedSet): void {
@@ -265,9 +286,10 @@ function dropHistory(
   return rest;
 }
 
+/** The seeds that have not run yet. */
 function* listJobs(sets: readonly SeedSet[]): Iterable<SeedJob> {
   for (const set of sets) {
     const { scenario, firstSeed } = set.plan;
-    for (let nth = 0; nth < set.size; nth++) yield { set, scenario, seed: firstSeed + nth };
+    for (let nth = set.ended; nth < set.size; nth++) yield { set, scenario, seed: firstSeed + nth };
   }
 }

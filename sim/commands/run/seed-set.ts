@@ -57,16 +57,16 @@ export class SeedSet {
   worstAnswer: RunAnswer | null = null;
   worstRun: RankedRun | null = null;
   worstTraceHash = '';
+  /** These follow the planned seeds. They make a comparison more reliable, and have no say in the verdict. */
+  extraSeeds = 0;
   readonly drawable = new DrawableRuns();
   private readonly values = new Map<SetMetric, (number | null)[]>();
   private readonly judgements: Judgement[] = [];
   private firstRun: ScenarioRun | null = null;
   private firstBadRun: ScenarioRun | null = null;
 
-  /** `extraSeeds` follow the planned ones. They make a comparison more reliable, and have no say in the verdict. */
   constructor(
     readonly plan: PlannedSet,
-    readonly extraSeeds = 0,
     /** Under `--fault`, the expectations are generated, so no line of the file would accept a failure. */
     readonly hasOwnExpectations = true,
   ) {}

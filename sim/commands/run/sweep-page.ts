@@ -104,7 +104,7 @@ async function collectMapRuns(
   });
   const sources: string[] = [];
   const runs = staged.map((run) => {
-    if (run === null) return null;
+    if (!run) return null;
     const { file, cell, title, scenario } = run;
     const { text, files, ...source } = redactCell(scenario);
     const shared = JSON.stringify({ text, files });

@@ -27,21 +27,12 @@ export function buildSweepReport(
   const asWritten = gatherSweepFacts(measured, sets);
   const recommendations = mapped ? recommend(mapped.contenders) : asWritten.recommendations;
   const isWithheld = recommendations.length > 0 && lacksRuns(objection);
-  const written = (mapped !== undefined || isWithheld) && {
-    answer: buildSweepAnswer({ ...asWritten, objection: isWithheld ? { kind: 'undecided' } : undefined }),
-    recommendations: asWritten.recommendations,
-  };
   return {
     ...measured,
     answer: buildSweepAnswer({ ...asWritten, recommendations, mapped, objection }),
     recommendations,
-    ...(written && { written }),
     ...(isWithheld && { isWithheld }),
-    ...(mapped && {
-      contenders: mapped.contenders,
-      ranksByLightTraffic: mapped.ranksByLightTraffic,
-      ranksByPlacement: mapped.ranksByPlacement,
-    }),
+    ...(mapped && { contenders: mapped.contenders }),
     ...(variations && { variations }),
     ...(winner && { winnerAnswer: winner.answer, winnerRun: winner.name }),
     ...(objection?.kind === 'overruled' && { isOverruled: true }),

@@ -59,7 +59,7 @@ export class VerifiedSet {
   ) {
     const { scenario, file } = subject;
     const [plan] = planChecks([{ file, scenarios: [scenario] }], wanted);
-    this.seeds = new SeedSet(plan!, 0, hasOwnExpectations);
+    this.seeds = new SeedSet(plan!, hasOwnExpectations);
   }
 
   get shown(): RunResult | null {

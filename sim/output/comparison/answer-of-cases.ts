@@ -41,7 +41,7 @@ export function judgeCases(report: SweepReport): readonly JudgedCase[] | undefin
 function toRankedCells(report: SweepReport): RankedCells {
   const { cells, recommendations, answer, contenders = cells } = report;
   const { length_map: map } = answer;
-  return { cells, recommendations, mapped: map && { ...report, map, contenders } };
+  return { cells, recommendations, mapped: map && { map, contenders } };
 }
 
 /** What people read first. The report's answer concludes on its first case, and this on all of them. */

@@ -16,7 +16,7 @@ import { countUnfinishedRuns } from '../../analysis/sweep/measures.ts';
 import { compareByRisks } from '../../analysis/sweep/risk-order.ts';
 import type { Recommendation, SweepCell } from '../../analysis/sweep/sweep.ts';
 import { listFew } from '../../text/phrases.ts';
-import { dependsOnLength } from '../../analysis/sweep/map-outcomes.ts';
+import { isDroppedRow } from '../../analysis/sweep/map-outcomes.ts';
 import { hasWinner, isConclusive, rateChoices } from '../../analysis/sweep/judge-choice.ts';
 import { explainPassedOver } from './map-headline.ts';
 import { describePreference, listNames } from '../sweep/recommendation-words.ts';
@@ -59,7 +59,6 @@ export function concludeSweep(facts: SweepFacts): SetConclusion {
   if (objection.kind === 'overruled')
     return { ...withoutAdvice, label: 'No clear winner', sentence: describeOverruling(objection.values) };
   const { sentence } = stateChoice(choice, facts);
-  if (objection.kind === 'undecided') return { ...withoutAdvice, label: 'As written', sentence };
   const reason = describeMissingRuns(objection, facts.cells);
   return {
     ...withoutAdvice,
@@ -93,13 +92,14 @@ function listRemarks(choice: Recommendation, facts: SweepFacts): readonly string
   const ofOthers = recommendations.slice(1).map((other) => stateChoice(other, facts).sentence);
   const isTaken = isConclusive(choice, facts);
   if (hasWinner(choice) && !isTaken) return ofOthers;
-  const isMapShown = mapped !== undefined && dependsOnLength(mapped.map);
-  const passedOver = isMapShown ? explainPassedOver(mapped, choice) : [];
-  const tied = choice.equals
-    .filter((nth) => !isTaken || !passedOver.some(({ rows }) => rows.includes(nth)))
-    .map((nth) => cells[nth]!);
+  const passedOver = mapped ? explainPassedOver(mapped, choice) : [];
+  const tied = choice.equals.filter((nth) => !isTaken || !passedOver.some(({ rows }) => rows.includes(nth)));
+  const isDropped = (nth: number): boolean => mapped !== undefined && isDroppedRow(mapped.map.rows[nth]!);
+  const pick = (rows: readonly number[]): readonly SweepCell[] => rows.map((nth) => cells[nth]!);
+  const own = cells[choice.cell]!;
   return [
-    ...describeTie(cells[choice.cell]!, tied, isTaken, isMapShown),
+    ...describeTie(own, pick(tied.filter((nth) => !isDropped(nth))), isTaken, mapped !== undefined),
+    ...describeDroppedEquals(own, pick(tied.filter(isDropped))),
     ...passedOver.map(({ sentence }) => sentence),
     ...ofOthers,
   ];
@@ -121,6 +121,13 @@ function describeTie(
   // Rows that rank alike can look quite different.
   if (isMapShown && reason !== '') return [`It ranks above ${listNames(equals)} only because it ${reason}.`];
   return equals.length === 0 ? [] : [`It ties with ${listNames(equals)}${reason && `, but ${reason}`}.`];
+}
+
+/** These have not run every length, so they may also be worse. */
+function describeDroppedEquals(own: SweepCell, dropped: readonly SweepCell[]): readonly string[] {
+  if (dropped.length === 0) return [];
+  const reason = describePreference(own, dropped);
+  return [`${listNames(dropped)} can at best tie with the choice${reason && `, which ${reason}`}.`];
 }
 
 /** The conclusion of runs between which there is nothing to choose. */

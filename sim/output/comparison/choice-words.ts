@@ -1,5 +1,6 @@
 /** What a matrix says about one of its cases: "Use pause_minority.", or why there is no winner. */
 import { countUnfinishedRuns } from '../../analysis/sweep/measures.ts';
+import { sortLosers } from '../../analysis/sweep/contest.ts';
 import type { Advice, SetAnswer } from '../../analysis/result/answer.ts';
 import type { Recommendation, SweepCell } from '../../analysis/sweep/sweep.ts';
 import { formatCounted } from '../../text/phrases.ts';
@@ -61,13 +62,12 @@ export function adviseChoice(choice: Recommendation, facts: RankedCells): Advice
   };
 }
 
-/** Why the winner beats its worst rival. */
+/** Why the winner beats its worst rival, or on a map the rival that is drawn beside it. */
 function describeGain(choice: Recommendation, { cells: all, mapped }: RankedCells): string {
   const cells = nameWithinCase(all, choice);
-  const loser = choice.losers[0]!;
-  return mapped
-    ? describeMapLead(mapped, cells, choice.cell, loser)
-    : describeLead(cells[choice.cell]!, cells[loser]!, countUnfinishedRuns(cells[loser]!) > 0);
+  if (mapped) return describeMapLead(mapped, choice.cell, sortLosers(mapped.contenders, choice)[0]!);
+  const loser = cells[choice.losers[0]!]!;
+  return describeLead(cells[choice.cell]!, loser, countUnfinishedRuns(loser) > 0);
 }
 
 /** Why the winner cannot be recommended, and what to try. */

@@ -16,8 +16,6 @@ export type MissingRuns =
 
 export type Objection =
   | MissingRuns
-  /** For the part of a document about the fault as written, which leaves the conclusion to a later part. */
-  | { readonly kind: 'undecided' }
   /** The fix for the best configuration changes an axis of the matrix, which then has these values. */
   | { readonly kind: 'overruled'; readonly values: Readonly<Record<string, Scalar>> };
 

@@ -115,7 +115,7 @@ function listExtraFailures({ extraFailures: failed }: CaveatFacts): readonly str
 /** The caveats of each worst run. One that not all configurations have names its own. */
 function listRunCaveats({ cells, recommendations, mapped }: RankedCells): readonly string[] {
   // The map says enough about the configurations that lost.
-  const beaten = mapped && dependsOnLength(mapped.map) ? recommendations.flatMap(({ losers }) => losers) : [];
+  const beaten = mapped ? recommendations.flatMap(({ losers }) => losers) : [];
   const omitted = new Set(beaten.map((nth) => cells[nth]!.name));
   const all = cells.flatMap(({ name, worstAnswer }) =>
     (worstAnswer?.caveats ?? []).map((caveat) => ({ name, caveat })),

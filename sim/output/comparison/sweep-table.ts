@@ -8,10 +8,13 @@ import type { AnswerTable } from '../../analysis/result/answer.ts';
 
 /** A row for each configuration, with the worst that any of its seeds showed. */
 export function tabulateCells(cells: readonly SweepCell[], taken: number | null): AnswerTable {
+  const countTried = ({ runs, defects, refused }: SweepCell): number => runs + defects + refused;
+  const most = Math.max(...cells.map(countTried));
   return buildScorecardTable(
     cells.map((cell, nth) => {
       const unfinished = countUnfinishedRuns(cell);
-      const remark = unfinished === 0 ? '' : `${formatCounted(unfinished, 'run')} did not finish`;
+      const fewer = countTried(cell) < most ? `only ${formatCounted(cell.runs, 'run')}` : '';
+      const remark = unfinished === 0 ? fewer : `${formatCounted(unfinished, 'run')} did not finish`;
       return { name: cell.name, runs: cell.scorecards, role: nth === taken ? 'advice' : 'other', remark };
     }),
   );

@@ -27,4 +27,5 @@ export const MAP_TONES: Readonly<Record<MapOutcome, TextTone>> = {
   unknown: 'muted',
   parked: 'unsure',
   clean: 'good',
+  not_run: 'muted',
 };

@@ -6,6 +6,7 @@ import {
   classifyMapCell,
   isCleanRow,
   listMapOutcomes,
+  listShownOutcomes,
   type MapOutcome,
   readMapOutcome,
   type ScoredCell,
@@ -82,12 +83,14 @@ export const MAP_OUTCOMES = {
     meaning: 'nothing lost or stuck',
     effect: 'pass without damage',
   },
+  not_run: {
+    word: '-',
+    meaning: 'not run',
+    effect: 'have an unknown outcome',
+  },
 } as const satisfies Record<MapOutcome, OutcomeEntry>;
 
-/**
- * Returns a word such as `lost`, or a meaning such as `59 lost`. The word has no count, because a reader would mistake
- * it for that of the written run.
- */
+/** Returns a word such as `lost`, or a meaning such as `59 lost`. */
 export function formatMapCell(cell: ScoredCell, form: 'word' | 'meaning' = 'word'): string {
   const outcome = classifyMapCell(cell);
   const entry: OutcomeEntry = MAP_OUTCOMES[outcome];
@@ -162,32 +165,35 @@ export function nameMapRun(map: LengthMap, row: number, column: number): string 
   ].join(', ');
 }
 
-export function formatColumnHeading({ seconds, isWritten }: LengthColumn): string {
-  return seconds === null ? 'as written' : formatLength(seconds) + (isWritten ? '*' : '');
+export function formatColumnHeading(column: LengthColumn): string {
+  return column.seconds === null ? 'as written' : formatLength(column.seconds) + markColumns([column]);
 }
 
-/** `split: stays partitioned.` A word that says it all is left out, and so are those that `explained` has. */
-export function formatMapLegend({ rows }: LengthMap, explained: readonly LengthRow[] = []): string {
-  return listMapOutcomes(rows)
-    .filter((each) => !listMapOutcomes(explained).includes(each))
-    .map((each) => MAP_OUTCOMES[each])
-    .filter(({ word, meaning }) => meaning !== `messages ${word}`)
-    .map(({ word, meaning }) => `${word}${word.length > 1 ? ':' : ''} ${meaning}.`)
-    .join(' ');
+/** The signs after a length, which `describeMapMethod` explains. */
+export function markColumns(columns: readonly LengthColumn[]): string {
+  const light = columns.some(({ hasLightTraffic }) => hasLightTraffic) ? '†' : '';
+  return (columns.some(({ isWritten }) => isWritten) ? '*' : '') + light;
 }
 
-function describeTraffic({ columns, ratePerSecond: rate }: LengthMap): string {
-  if (rate !== undefined) return `at ${formatCounted(rate, 'message')}/s per publisher`;
-  return columns[0]!.hasLightTraffic ? 'at up to 1 message/s per publisher' : 'with your traffic';
+/** `split: stays partitioned.` Empty for a word that says it all. */
+export function explainMapWord(outcome: MapOutcome): string {
+  const { word, meaning } = MAP_OUTCOMES[outcome];
+  if (meaning === `messages ${word}`) return '';
+  const reason = outcome === 'not_run' ? ', because that configuration could no longer win' : '';
+  return `${word}${word.length > 1 ? ':' : ''} ${meaning}${reason}.`;
 }
 
-export function describeMapMethod(map: LengthMap): string {
-  const { columns } = map;
-  const counts = columns.map(({ seeds }) => seeds);
-  const [least, most] = [Math.min(...counts), Math.max(...counts)];
-  const seeds = (least < most ? `${least} to ` : '') + formatCounted(most, 'run');
+export function formatMapLegend({ rows }: LengthMap): string {
+  return listShownOutcomes(rows).map(explainMapWord).filter(Boolean).join(' ');
+}
+
+export function describeMapMethod({ columns, rows }: LengthMap): string {
+  const counts = rows.flatMap(({ cells }) => cells.flatMap((cell) => cell?.seeds ?? []));
+  const [least, most] = [Math.min(...counts), Math.max(0, ...counts)];
+  const marks = markColumns(columns.filter(({ seconds }) => seconds !== null));
   return [
-    `Worst of ${seeds} ${describeTraffic(map)}.`,
-    ...(columns.length > 1 && map.where === undefined ? ['*Your length.'] : []),
+    `Worst of ${least < most ? `${least} to ` : ''}${formatCounted(most, 'run')}.`,
+    ...(marks.includes('*') ? ['*Your length.'] : []),
+    ...(marks.includes('†') ? ['†With at most 1 message/s per publisher.'] : []),
   ].join(' ');
 }

@@ -14,29 +14,34 @@ import { hasWinner } from '../../analysis/sweep/judge-choice.ts';
 export interface LengthSample {
   /** Without those that could not be made. */
   readonly runs: readonly RankedRun[];
+  /** The number of seeds that were tried. */
+  readonly seeds: number;
   readonly worst: RunOfMap | null;
 }
 
-interface ScoredSample extends Pick<LengthSample, 'worst'> {
+interface ScoredSample extends Pick<LengthSample, 'seeds' | 'worst'> {
   readonly runs: readonly Pick<RankedRun, 'scorecard'>[];
 }
 
+/** A sample is undefined if its cell was not run. */
 export function buildMapRow(
   names: Pick<LengthRow, 'name' | 'label' | 'isFix'>,
-  columns: readonly LengthColumn[],
-  samples: readonly ScoredSample[],
+  samples: readonly (ScoredSample | undefined)[],
 ): LengthRow {
-  const cells = samples.map(({ runs, worst }, nth) => {
+  const cells = samples.map((sample) => {
+    if (sample === undefined) return undefined;
+    const { runs, seeds, worst } = sample;
     if (worst === null) return null;
     const merged = mergeScorecards(runs.map(({ scorecard }) => scorecard));
-    const isIncomplete = merged.isIncomplete || runs.length < columns[nth]!.seeds;
-    return { scorecard: { ...merged, isIncomplete }, run: worst };
+    const isIncomplete = merged.isIncomplete || runs.length < seeds;
+    return { seeds, scorecard: { ...merged, isIncomplete }, run: worst };
   });
   // Endless waits are left out if other runs recover. They would hide what a tick time usually costs.
   const canRecover =
-    columns.length > 1 && samples.at(-1)!.runs.some(({ scorecard }) => scorecard.outage.end !== 'never');
+    samples.length > 1 &&
+    samples.findLast(Boolean)?.runs.some(({ scorecard }) => scorecard.outage.end !== 'never');
   const outage = samples
-    .flatMap(({ runs }) => runs.map(({ scorecard }) => scorecard.outage))
+    .flatMap((sample) => sample?.runs.map(({ scorecard }) => scorecard.outage) ?? [])
     .filter(({ end }) => end !== 'never' || !canRecover)
     .reduce(pickLongerOutage, { seconds: 0, end: 'recovered' });
   return { ...names, outage, cells };
@@ -51,8 +56,8 @@ export function mapWrittenRuns(cells: readonly SweepCell[]): LengthMap {
   const seeds = Math.max(...cells.map(({ runs }) => runs));
   const columns = [{ seconds: null, seeds, isWritten: true, isRanked: true, hasLightTraffic: false }];
   const rows = cells.map((cell) =>
-    buildMapRow({ name: cell.name, label: cell.name, isFix: false }, columns, [
-      { runs: cell.scorecards.map((scorecard) => ({ scorecard })), worst: describeWrittenWorst(cell) },
+    buildMapRow({ name: cell.name, label: cell.name, isFix: false }, [
+      { seeds, runs: cell.scorecards.map((scorecard) => ({ scorecard })), worst: describeWrittenWorst(cell) },
     ]),
   );
   return { fault: '', columns, rows };

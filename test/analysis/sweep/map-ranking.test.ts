@@ -1,7 +1,7 @@
 // A map ranks by what can happen at any length, and neither luck nor the order of a matrix picks a tick time.
 import { expect, test } from 'vitest';
 import { getHeading } from '../../../sim/output/words/create-answer.ts';
-import { createCell, range, sampleSweep } from '../../reports/sweep-sample.ts';
+import { createCell, range } from '../../reports/sweep-sample.ts';
 import { recommend } from '../../../sim/analysis/sweep/recommendation.ts';
 import { findLead } from '../../../sim/analysis/sweep/measures.ts';
 import { seriousColumns } from '../../../sim/analysis/scorecard/run-order.ts';
@@ -11,8 +11,9 @@ import { readTraits } from '../../../sim/runs/read-traits.ts';
 import { buildSweepAnswer } from '../../../sim/output/comparison/answer-of-sweep.ts';
 import { mapWrittenRuns } from '../../../sim/output/sweep/map-rows.ts';
 import { formatMapCell } from '../../../sim/output/sweep/map-outcomes.ts';
+import { formatCellFigures } from '../../../sim/output/sweep/map-figures.ts';
 import type { LengthMap } from '../../../sim/analysis/result/length-map.ts';
-import { explainChangedChoice, explainPassedOver } from '../../../sim/output/comparison/map-headline.ts';
+import { explainPassedOver } from '../../../sim/output/comparison/map-headline.ts';
 import { createRuns } from '../scorecard/create-runs.ts';
 import { flatten } from '../../../sim/output/document/blocks.ts';
 import { listMapRemains } from '../../../sim/output/document/comparison.ts';
@@ -127,7 +128,7 @@ test('messages that only the winner of a split-brain had weigh as lost', () => {
     createCell('unlucky', { lost: 2 }),
   ];
   expect(recommend(cells)).toMatchObject([{ cell: 1, losers: [0] }]);
-  expect(mapWrittenRuns(cells).rows.map((row) => formatMapCell(row.cells[0]!, 'meaning'))).toEqual([
+  expect(mapWrittenRuns(cells).rows.map((row) => formatMapCell(row.cells[0], 'meaning'))).toEqual([
     '48 lost if the other side of a split-brain wins',
     '2 lost',
   ]);
@@ -156,11 +157,38 @@ test.each([
   ]);
 });
 
-test('a map that is too wide joins lengths with the same outcome', () => {
-  const map = mapLosses('pause_minority, 60s', [0, 900, 100, 0, 300, 0, 400, 0, 7, 0]);
-  expect(renderTerminal(flatten(describeMap(map, 0)), { proseColumns: 80 })).toMatch(
-    /20-30 s.*\n> pause_minority, 60s +· +lost +· +lost +· +lost +· +lost +·$/m,
+function printMap(map: LengthMap): string {
+  return renderTerminal(flatten(describeMap(map, [0])), { proseColumns: 80 });
+}
+
+test('a map that is too wide joins lengths with the same outcome, and keeps their worst figures', () => {
+  const map = mapLosses('pause_minority, 60s', [0, 0, 0, 900, 100, 0, 0, 300]);
+  const rows = ['a', 'b', 'c', 'd'].map((name) => ({ ...map.rows[0]!, label: `${name} pause_minority` }));
+  expect(printMap({ ...map, rows: [...map.rows, ...rows] })).toMatch(
+    /40-50 s.*\n> pause_minority, 60s .* 900 \/ /,
   );
+});
+
+test('a cell that was not run is never joined with a clean one, or shown as one', () => {
+  const map = mapLosses('autoheal', [0, 0, 7]);
+  const [row] = map.rows;
+  const out = printMap({ ...map, rows: [{ ...row!, cells: row!.cells.with(0, undefined) }] });
+  expect(out).toMatch(/^> autoheal +- +0 \/ \S+( s)? +7 \/ /m);
+  expect(out.replaceAll(/\s+/g, ' ')).toContain('- not run');
+});
+
+const OUTAGE = { seconds: 132.4, end: 'recovered' } as const;
+
+test.each([
+  [{ lost: 1_243, outage: OUTAGE }, '1,243 / 132 s'],
+  [{ unconfirmed: 5, outage: OUTAGE }, '0+ / 132 s'],
+  [{ dropped: 12, outage: OUTAGE }, '12 dropped / 132 s'],
+  [{ lost: 2, atStake: 48, outage: OUTAGE }, '48 at risk / 132 s'],
+  [{ lost: 3, ends: ['partitioned'], outage: OUTAGE }, '3 / 132 s!'],
+  [{ ends: ['partitioned'], outage: { seconds: 300, end: 'never' } }, '0 / split'],
+  [{ outage: { seconds: 300, end: 'never' } }, '0 / stall'],
+] as const)('a cell with %j reads "%s"', (figures, text) => {
+  expect(formatCellFigures({ scorecard: createRuns(figures)[0]! })).toBe(text);
 });
 
 test.each([
@@ -206,18 +234,4 @@ test.each([
     })),
   };
   expect(explainPassedOver({ map, contenders: cells }, recommend(cells)[0]!)).toHaveLength(sentences);
-});
-
-test('a map that confirms a doubtful winner says so, without a second comparison', () => {
-  const cells = [createCell('slow', {}), createCell('quick', { lost: 9 })];
-  const recommendations = recommend(cells);
-  const answer = buildSweepAnswer({ cells, recommendations, problems: [], worst: null });
-  const report = {
-    ...sampleSweep(),
-    cells,
-    recommendations,
-    written: { recommendations, answer: { ...answer, do_this: null } },
-    answer: { ...answer, length_map: { ...mapWrittenRuns(cells), fault: 'partition' } },
-  };
-  expect(explainChangedChoice(report)).toMatch(/^The other partitions confirm its lead/);
 });

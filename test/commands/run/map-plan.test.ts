@@ -1,7 +1,7 @@
 // The faults and the traffic of a map depend only on the set of configurations.
 import { expect, test } from 'vitest';
 import { parse } from '../../../sim/inputs/load.ts';
-import { planColumns, findUnmappedRace } from '../../../sim/commands/run/map/plan-columns.ts';
+import { concerns, planColumns, findUnmappedRace } from '../../../sim/commands/run/map/plan-columns.ts';
 import { stageLength } from '../../../sim/commands/run/map/stage-length.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
 
@@ -28,6 +28,19 @@ test('there is a brief fault, the window of each tick time, and a long fault wit
   expect(planColumns(load({ length: '9m', matrix: 'net_ticktime: [60s, 20s]' }), 'all_but_longest')).toEqual(
     columns,
   );
+});
+
+test('a length that is aimed at one tick time does not concern a configuration with another', () => {
+  const scenarios = load();
+  const columns = planColumns(scenarios, 'none')!;
+  expect(
+    scenarios.map((scenario) =>
+      columns.filter((each) => concerns(each, scenario)).map(({ seconds }) => seconds),
+    ),
+  ).toEqual([
+    [7, 20, 23, 150],
+    [7, 60, 68, 150],
+  ]);
 });
 
 test.each(['5s', '60s', '9m'])('a run of the map is the same if the fault is written with %s', (length) => {

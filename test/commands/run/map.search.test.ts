@@ -7,6 +7,7 @@ import { drawSvg } from '../../../reports/sweep/vega.ts';
 import { isResult } from '../../../sim/app/shared/result-signatures.ts';
 import type { Simulate } from '../../../sim/runner/engine-types.ts';
 import { getDefaultHost } from '../../../sim/runner/host.ts';
+import { classifyMapCell } from '../../../sim/analysis/sweep/map-outcomes.ts';
 import { simulate } from '../../simulation.ts';
 
 function writeScenario(length: string, axis: string): string {
@@ -40,7 +41,7 @@ async function mapFile(file: string) {
 test('a limit that light traffic never reaches keeps the written traffic, and does not fail the check', async () => {
   const { passed, choice, columns, rows } = await mapFile(writeScenario('8s', 'x-max-length: [250, 900]'));
   expect(columns.filter(({ hasLightTraffic }) => hasLightTraffic)).toEqual([]);
-  expect(rows[0]!.cells.map((cell) => cell!.scorecard.dropped > 0)).toEqual([false, false, true]);
+  expect(rows[0]!.cells.map(classifyMapCell)).toEqual(['not_run', 'clean', 'dropped']);
   expect({ passed, choice }).toMatchObject({ passed: true, choice: { cell: 1, losers: [0] } });
 });
 
@@ -51,12 +52,12 @@ test('a written fault that alone outlasts a TTL does not rank, but gets a caveat
   expect(caveats).toContainEqual(expect.stringContaining('x-message-ttl 900000 did better'));
 });
 
-test('all cells have one rate, and a caveat has what only the written traffic does', async () => {
+test('the written and the longest fault have the written traffic, even if shorter ones are light', async () => {
   const file = writeScenario('6m', 'x-max-length: [500, 900]');
   const longer = fileWith('longer.yaml', readFileSync(file, 'utf8').replace('stop: 20s', 'stop: 6m'));
-  const { columns, ratePerSecond, caveats } = await mapFile(longer);
-  expect([ratePerSecond, columns.every(({ hasLightTraffic }) => hasLightTraffic)]).toEqual([1, true]);
-  expect(caveats).toContainEqual(expect.stringMatching(/own traffic.*500" at 360 s \(\d+ dropped/));
+  const { columns, rows } = await mapFile(longer);
+  expect(columns.map(({ hasLightTraffic }) => hasLightTraffic)).toEqual([true, false, false]);
+  expect(rows.slice(0, 2).map(({ cells }) => classifyMapCell(cells.at(-1)))).toEqual(['dropped', 'clean']);
 });
 
 test('an internal error in a run of the map is reported, but does not fail the check', async () => {
@@ -116,7 +117,7 @@ chaos: [{ at: 10s, partition: [a], for: 2m }]
 matrix: { cluster_partition_handling: [autoheal, pause_minority] }
 `,
   );
-  const { out } = await perform(['run', file]);
-  expect(out).toMatch(/^> pause_minority .* lost .* unconfirmed/m);
-  expect(/^ +with the fix .*/m.exec(out)![0]).not.toContain('lost');
+  const { rows } = await mapFile(file);
+  const [, ofBest, ofFix] = rows.map(({ cells }) => cells.map(classifyMapCell));
+  expect([ofBest!.includes('lost'), ofFix!.includes('lost')]).toEqual([true, false]);
 });

@@ -27,12 +27,11 @@ test('the first case with a winner is drawn, and a table has a row for each case
   );
   expect(out).not.toMatch(/[{}]|as written/);
   expect(out.replaceAll(/\s+/g, ' ')).toMatch(
-    /^AS WRITTEN pause_minority wins 1 of 2 cases; 1 has no winner. With partition ash for 25s: pause_minority \(/,
+    /^LEAST BAD Use pause_minority, which is beaten in no case. pause_minority wins 1 of 2 cases; 1 has no winner. With partition ash for 25s: pause_minority \(/,
   );
   expect(out.match(/^\w+(?=:.*\(seed 1\))|^\w+(?=:$)/gm)).toEqual(['ignore', 'pause_minority', 'autoheal']);
   expect(out).toMatch(/^ +partition ash for 1s [^✓\n]+$/m);
   expect(out).toMatch(/^ +partition ash for 25s +partitioned +✓ \d+ unconfirmed +\d+ (lost|at risk)$/m);
-  expect(out).toMatch(/^LEAST BAD +Use pause_minority/m);
 });
 
 test('cases with different winners recommend nothing', async () => {

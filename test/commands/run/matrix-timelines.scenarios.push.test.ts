@@ -1,8 +1,10 @@
-// Promise: a matrix first answers what was written, and each figure that it draws is that of a single run.
+// Promise: a matrix opens with its recommendation, and each figure that it draws is that of a single run.
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { RunResult } from '../../../sim/analysis/result/result.ts';
 import { SetRunner } from '../../../sim/commands/run/run-sets.ts';
+import { runScenarios } from '../../../sim/commands/run/run.ts';
+import { selectDrawn } from '../../../reports/sweep/answer.ts';
 import { fileWith, perform } from '../../app/cli/captured.ts';
 
 const FERRY = `name: ferry
@@ -90,29 +92,36 @@ test('the page has the figures of the terminal, and a clean cell of its map has 
   expect(page).toMatch(/>nothing lost or stuck, outage \d+ s</);
 });
 
-test('the first part is the same without a map, and the map has no figures', async () => {
-  const file = fileWith('ferry.yaml', FERRY + PARTITION + MATRIX.replace('ignore, ', ''));
-  const [first, rest] = (await print(file, '--seeds', '2')).split(/^ +Partition of.*\n/m);
-  expect(listTimelines(first!)[1]).toMatch(/^autoheal: \d{3} lost/);
-  expect((await print(file, '--seeds', '2', '--no-remedies')).slice(0, first!.length)).toBe(first);
-  const [rows] = rest!.split(/^Worst of/m);
-  expect(rows).toMatch(/autoheal .* lost/);
-  expect(rows).not.toMatch(/\d/);
-  expect(rest).not.toContain('The other partitions');
+test('the map has the worst figures of the seeds that a timeline names, and no figure for a dropped cell', async () => {
+  const out = await print(fileWith('ferry.yaml', FERRY + PARTITION + MATRIX), '--seeds', '1');
+  expect(out).toMatch(/^LEAST BAD +Use pause_minority/);
+  const [, lost] = /^autoheal: (\d{3}) lost/m.exec(out)!;
+  const [, map] = out.split(/^(?= *Partition of)/m);
+  expect(map).toMatch(new RegExp(` ${lost}\\+? / `));
+  expect(map).toMatch(/^\d+ s† +- +\d+\+? \/ \d+ s +-$/m);
+  expect(out.replaceAll(/\s+/g, ' ')).toContain('- not run, because');
 });
 
-test('one sentence says why other lengths lead to another answer', async () => {
+test('a fault that is too brief to tell the configurations apart does not hide the winner', async () => {
   const brief = PARTITION.replace('25s', '1s');
   const out = await print(
     fileWith('brief.yaml', FERRY + brief + MATRIX.replace('ignore, ', '')),
     '--seeds',
     '1',
   );
-  const [first, rest] = out.replaceAll(/\s+/g, ' ').split('Partition of');
-  expect(first).toContain('AS WRITTEN This scenario cannot tell the 2 configurations apart');
-  expect(rest).toMatch(
-    /Use pause_minority.* The other partitions decide: in .*pause_minority .* beats autoheal/,
+  expect(out.split('\n\n')[0]!.replaceAll(/\s+/g, ' ')).toMatch(
+    /^LEAST BAD Use pause_minority.* In a partition of \d+ s, pause_minority .* beats autoheal/,
   );
+});
+
+test('a larger matrix draws its recommendation and one rival, and only these get further seeds', async () => {
+  const file = fileWith('large.yaml', FERRY + PARTITION + MATRIX.replace(' }', ', net_ticktime: [4s, 8s] }'));
+  const { internal } = await runScenarios('run', { files: [file] }, { jobs: 1 }, { showsComparison: true });
+  const { cells, recommendations } = internal.sweep!;
+  const drawn = selectDrawn(internal.sweep!).map(({ cell }) => cell);
+  expect(drawn).toHaveLength(2);
+  expect(drawn).toContain(recommendations[0]!.cell);
+  expect(cells.map(({ runs }) => runs)).toEqual(cells.map((_, nth) => (drawn.includes(nth) ? 5 : 1)));
 });
 
 test('a rival that only repeats the timeline of the best is not drawn', async () => {
@@ -128,7 +137,7 @@ test('a rival that only repeats the timeline of the best is not drawn', async ()
   expect(new Set(drawings).size).toBe(3);
 });
 
-test('a larger matrix draws the best and its nearest rivals, and has a table for all', async () => {
+test('without a map, a larger matrix draws the best and its nearest rivals, and has a table for all', async () => {
   const matrix = MATRIX.replace(' }', ', net_ticktime: [4s, 8s] }');
   const out = await print(
     fileWith('large.yaml', FERRY + PARTITION + matrix),

@@ -21,7 +21,7 @@ const faulty = fileWith('faulty.yaml', `${SHELF}chaos: [{ at: 12s, kill: ash, fo
 
 test('without other lengths of its fault, a matrix says how it ranks as written, and advises nothing', async () => {
   const out = (await perform(['run', faulty, '--no-remedies', '--seeds', '1'])).out.replaceAll(/\s+/g, ' ');
-  expect(out).toMatch(/^AS WRITTEN .*50 .* beats .*INCONCLUSIVE Only the written \w+ ran/);
+  expect(out).toMatch(/^INCONCLUSIVE Only the written \w+ ran.* As written: .*50 .* beats /);
   expect(out).not.toMatch(/\b(?:Use|Prefer) /);
   const json = await perform(['run', faulty, '--seeds', '2', '--answer', 'json']);
   const { table, do_this: advice } = (JSON.parse(json.out) as { answer: SetAnswer }).answer;
@@ -34,7 +34,6 @@ test('a matrix without a fault recommends a configuration, unless it was interru
   const { internal } = await runScenarios('run', { files: [calm], remedies: false }, { jobs: 1 }, listener);
   expect(internal.sweep!.answer.do_this?.sentence).toContain('50');
   const objection = measureInterruption([1, 1, 0].map((ended) => ({ ended, size: 1 })));
-  const { answer, written } = buildSweepReport(internal.sweep!, sets, { objection });
+  const { answer } = buildSweepReport(internal.sweep!, sets, { objection });
   expect(answer).toMatchObject({ do_this: null, heading: expect.stringContaining('2 of 3 configurations') });
-  expect(written!.answer.do_this).toBeNull();
 });

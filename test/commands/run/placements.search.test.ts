@@ -77,9 +77,8 @@ test('a draw on an idle node is decided on the busy one, and the exit code is th
   const moved = map.placements!.find(({ where }) => where === 'on a')!;
   const [classic, quorum] = moved.rows.map(({ outage }) => outage.seconds);
   expect(classic).toBeGreaterThan(10 * quorum!);
-  const { out } = await perform(['run', file, '--details']);
-  expect(out).toMatch(/^The same downtime on a:$/m);
-  expect(out).toContain('chaos.0.kill=[a]');
+  expect((await perform(['run', file])).out).toMatch(/^The same downtime on a:$/m);
+  expect((await perform(['run', file, '--details'])).out).toContain('chaos.0.kill=[a]');
 });
 
 test('a choice that holds on a node costs the other configurations no run there', async () => {

@@ -146,7 +146,7 @@ test('a matrix does not recommend on such luck, and explains its choice', async 
     splitBrain(1, 'matrix: { cluster_partition_handling: [ignore, autoheal] }'),
   );
   const { out } = await perform(['run', file, '--report', 'none', '--no-remedies']);
-  expect(out).toMatch(/^AS WRITTEN +autoheal \(\d+ lost if the other side[^]*^INCONCLUSIVE /m);
+  expect(out).toMatch(/^INCONCLUSIVE [^]*As written: autoheal \(\d+ lost if the other side/);
   expect(out).toMatch(/^(?:Why)? +With autoheal: /m);
 });
 

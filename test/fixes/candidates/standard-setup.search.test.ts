@@ -54,9 +54,9 @@ chaos: [{ at: 2s, kill_client: depot }, { at: 4s, freeze_client: depot, for: 2s 
 matrix: { workloads.depot.consume.ack: [auto, manual] }
 `;
   const { out } = await perform(['run', fileWith('acks.yaml', text), '--report', 'none']);
-  expect(out).toMatch(/^AS WRITTEN +ack manual \(nothing lost[^]*^RECOMMENDED +.*ack manual/m);
+  expect(out).toMatch(/^RECOMMENDED +Use ack manual/);
   expect(out).toMatch(/^ +With ack auto: /m);
-  expect(out).toMatch(/^Other lengths\n +Each configuration has the same /m);
+  expect(out).toMatch(/^> \S*.*manual +0 \/ .* 0 \/ /m);
 });
 
 test('an operator who stops all nodes at once is told to stop one at a time', () => {

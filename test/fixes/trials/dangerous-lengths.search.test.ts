@@ -41,8 +41,9 @@ test('a matrix says where its winner loses, on a map that fits a terminal', asyn
     /^Why\s+With pause_minority, a partition[^]*?(npx .*)/m.exec(details)![1]!,
   );
   expect(messages.confirmed_lost).toBeGreaterThan(0);
-  expect(out).toMatch(/^> pause_minority +·.* lost[^]*^LEAST BAD /m);
-  expect(/^ {2}with the fix.*/m.exec(out)![0]).not.toContain('lost');
+  expect(out.replaceAll(/\s+/g, ' ')).toMatch(/LEAST BAD Use pause_minority, but [^.]*lose messages/);
+  expect(out).toContain('with the fix');
+  expect(out).not.toMatch(/Still open:[^.]*lose\s+messages/);
   // Commands, failed checks and the accepting line are never wrapped, so that they can be copied or clicked.
   const isUnwrapped = (line: string): boolean => /^(?:FAILED|Accept) |npx/.test(line);
   expect(out.split('\n').filter((line) => line.length > 80 && !isUnwrapped(line))).toEqual([]);

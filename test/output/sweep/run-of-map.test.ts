@@ -19,7 +19,9 @@ function buildRow(scorecards: readonly Scorecard[]) {
     command: 'run',
   };
   const runs = scorecards.map((scorecard) => ({ scorecard }));
-  return buildMapRow({ name: 'ignore', label: 'ignore', isFix: false }, [COLUMN], [{ runs, worst }]);
+  return buildMapRow({ name: 'ignore', label: 'ignore', isFix: false }, [
+    { runs, seeds: COLUMN.seeds, worst },
+  ]);
 }
 
 test('the run of a cell has its own figures, and those of other seeds are named as such', () => {

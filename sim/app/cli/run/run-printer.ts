@@ -59,6 +59,7 @@ export class RunPrinter {
     total: 0,
     isSweep: false,
     isComparison: false,
+    extraSeeds: 0,
     runbook: null,
     rerun: () => '',
   };
@@ -206,7 +207,7 @@ export class RunPrinter {
   private printHead({ plan, hasOwnExpectations }: SeedSet, run: ScenarioRun): void {
     const { kind, json, quiet, form } = this.options;
     if (kind !== 'run' || json || quiet || form !== null) return;
-    const alone = new SeedSet(plan, 0, hasOwnExpectations);
+    const alone = new SeedSet(plan, hasOwnExpectations);
     alone.add(run);
     const acceptance = describeAcceptingLines([alone]);
     printOut(this.terminal, describeRunHead(run.result, plan.file, alone.setFailures(), acceptance));

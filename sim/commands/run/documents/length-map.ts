@@ -8,7 +8,6 @@ import {
   column,
   group,
   prose,
-  remark,
   topic,
   command,
   countRest,
@@ -22,26 +21,24 @@ import { describeTable } from '../../../output/document/tried-changes.ts';
 import { nameFaultKind } from '../../../output/words/fault-nouns.ts';
 import {
   classifyMapCell,
-  dependsOnLength,
   findWorstColumn,
   isCleanRow,
+  type ScoredCell,
 } from '../../../analysis/sweep/map-outcomes.ts';
 import {
-  describeMapLengths,
   describeMapMethod,
   formatColumnHeading,
-  formatMapCell,
-  formatMapLegend,
+  markColumns,
   nameMapRun,
 } from '../../../output/sweep/map-outcomes.ts';
+import { formatCellFigures, listFigureNotes } from '../../../output/sweep/map-figures.ts';
 import { formatLengths } from '../../../output/scorecard/scorecard-words.ts';
 
 const LINE_COLUMNS = 80;
-/** More need a second table. */
-const HEADINGS_MAX = 9;
+const GAP_COLUMNS = 2;
 
 /**
- * The table of the configurations under the fault as written, for a page. No row is marked as the best, because the map
+ * The table of the configurations under the fault as written, for a page and `--details`. No row is marked as the best, because the map
  * of all lengths decides that.
  */
 export function tabulateWritten({ answer }: SweepReport): Blocks {
@@ -51,124 +48,133 @@ export function tabulateWritten({ answer }: SweepReport): Blocks {
   return describeTable({ ...answer.table, title, rows });
 }
 
-/** `taken` is the recommended row. */
-export function describeMap(map: LengthMap, taken: number | null): Blocks {
-  if (!dependsOnLength(map))
-    return remark(
-      'Other lengths',
-      `Each configuration has the same kind of outcome in ${describeMapLengths(map)}.`,
-    );
-  return group(tabulateWithLegend(map, taken));
+/** `taken` are the recommended rows. */
+export function describeMap(map: LengthMap, taken: readonly number[]): Blocks {
+  const notes = [
+    'Each cell: messages lost / longest outage.',
+    describeMapMethod(map),
+    ...listFigureNotes(map.rows),
+  ];
+  return group(tabulateWithNotes(map, taken, notes));
 }
 
-/** The maps of the other placements on which the answer depends. */
-export function describePlacements(map: LengthMap, taken: number | null): Blocks {
-  return map.placements?.map((moved) =>
-    group(
+/** The maps of other placements. The brief answer only has those that changed the choice. */
+export function describePlacements(map: LengthMap, taken: readonly number[]): Blocks {
+  const known = listFigureNotes(map.rows);
+  return map.placements?.map((moved) => {
+    const notes = listFigureNotes(moved.rows).filter((each) => !known.includes(each));
+    const shown = group(
       prose(`The same ${nameFaultKind(map.fault)} ${moved.where}:`),
-      tabulateWithLegend(moved, taken, dependsOnLength(map) ? map.rows : []),
+      tabulateWithNotes(moved, taken, [describeMapMethod(moved), ...notes]),
       only(BEYOND_BRIEF, explainCell(moved, moved.weakRow, findWorstColumn(moved.rows[moved.weakRow]!)!)),
-    ),
-  );
+    );
+    return moved.changesChoice ? shown : only(BEYOND_BRIEF, shown);
+  });
 }
 
-function tabulateWithLegend(map: LengthMap, taken: number | null, explained?: readonly LengthRow[]): Blocks {
+function tabulateWithNotes(map: LengthMap, taken: readonly number[], notes: readonly string[]): Blocks {
   const spans = map.columns.map((_, nth) => [nth]);
-  const joined = joinToFit(map, joinToFit(map, spans, false), true);
   return [
-    only('brief', tabulateMap(map, joined, taken)),
+    only('brief', tabulateMap(map, joinToFit(map, spans), taken)),
     only(BEYOND_BRIEF, tabulateMap(map, spans, taken)),
-    prose([tint('muted', `${describeMapMethod(map)} ${formatMapLegend(map, explained)}`.trimEnd())]),
+    prose([tint('muted', notes.join(' '))]),
   ];
 }
 
 /** The places of neighbouring lengths that share a column. */
 type LengthSpan = readonly number[];
 
-function formatSpan({ columns }: LengthMap, span: LengthSpan): string {
-  if (span.length === 1) return formatColumnHeading(columns[span[0]!]!);
-  const mark = span.some((nth) => columns[nth]!.isWritten) ? '*' : '';
-  return (
-    formatLengths(
-      span.map((nth) => columns[nth]!.seconds!),
-      '-',
-    ) + mark
-  );
+function formatSpan(map: LengthMap, span: LengthSpan): string {
+  const columns = span.map((nth) => map.columns[nth]!);
+  if (columns.length === 1) return formatColumnHeading(columns[0]!);
+  const lengths = columns.map(({ seconds }) => seconds!);
+  return formatLengths(lengths, '-') + markColumns(columns);
 }
 
-function mergeCells({ cells }: LengthRow, span: LengthSpan) {
+/** The cells of a span have the same outcome, so either all of them have figures, or none. */
+function mergeCells({ cells }: LengthRow, span: LengthSpan): ScoredCell {
   const scorecards = span.flatMap((nth) => cells[nth]?.scorecard ?? []);
-  return scorecards.length === 0 ? null : { scorecard: mergeScorecards(scorecards) };
+  return scorecards.length === 0 ? cells[span[0]!] : { scorecard: mergeScorecards(scorecards) };
 }
 
-function measureWidth(map: LengthMap, spans: readonly LengthSpan[]): number {
-  const { rows } = map;
+/** The texts of the table: the headings, and then a line for each configuration. */
+function listLines(map: LengthMap, spans: readonly LengthSpan[]): readonly (readonly string[])[] {
   return [
-    [formatCorner(map), ...rows.map(({ label }) => label)],
-    ...spans.map((span) => [
-      formatSpan(map, span),
-      ...rows.map((row) => formatMapCell(mergeCells(row, span))),
-    ]),
-  ].reduce((sum, texts) => sum + 2 + Math.max(...texts.map(({ length }) => length)), 0);
+    [formatCorner(map), ...spans.map((span) => formatSpan(map, span))],
+    ...map.rows.map((row) => [row.label, ...spans.map((span) => formatCellFigures(mergeCells(row, span)))]),
+  ];
 }
 
-/** While the map is too wide, neighbours with the same outcomes share a column. */
-function joinToFit(
-  map: LengthMap,
-  spans: readonly LengthSpan[],
-  joinsWritten: boolean,
-): readonly LengthSpan[] {
-  const { columns, rows } = map;
-  const kinds = spans.map((span) =>
-    columns[span[0]!]!.isWritten && (!joinsWritten || columns[span[0]!]!.seconds === null)
-      ? 'written'
-      : rows.map((row) => classifyMapCell(mergeCells(row, span))).join(),
-  );
+function measureLongest(texts: readonly string[]): number {
+  return GAP_COLUMNS + Math.max(...texts.map(({ length }) => length));
+}
+
+/** Whether the table fits a terminal with a line for each configuration, or else with one for each length. */
+function chooseLayout(map: LengthMap, spans: readonly LengthSpan[]): 'by_configuration' | 'by_length' | null {
+  const lines = listLines(map, spans);
+  const columns = lines[0]!.map((_, nth) => lines.map((line) => line[nth]!));
+  const fits = (texts: typeof lines): boolean =>
+    texts.reduce((sum, each) => sum + measureLongest(each), 0) <= LINE_COLUMNS;
+  if (fits(columns)) return 'by_configuration';
+  return fits(lines) ? 'by_length' : null;
+}
+
+/**
+ * While the map is too wide, neighbours with the same traffic and outcomes share a column, which has their worst
+ * figures. The written length keeps its own, because the timelines show it.
+ */
+function joinToFit(map: LengthMap, spans: readonly LengthSpan[]): readonly LengthSpan[] {
+  const kinds = spans.map((span) => {
+    const { isWritten, hasLightTraffic } = map.columns[span[0]!]!;
+    return [
+      isWritten,
+      hasLightTraffic,
+      ...map.rows.map((row) => classifyMapCell(mergeCells(row, span))),
+    ].join();
+  });
   const nth = kinds.findIndex((kind, at) => kind === kinds[at + 1]);
-  if (measureWidth(map, spans) <= LINE_COLUMNS || nth === -1) return spans;
-  return joinToFit(map, spans.toSpliced(nth, 2, [...spans[nth]!, ...spans[nth + 1]!]), joinsWritten);
+  if (chooseLayout(map, spans) !== null || nth === -1) return spans;
+  return joinToFit(map, spans.toSpliced(nth, 2, [...spans[nth]!, ...spans[nth + 1]!]));
 }
 
 function formatCorner({ fault }: LengthMap): string {
   return `${capitalise(nameFaultKind(fault))} of`;
 }
 
-function tabulateMap(map: LengthMap, spans: readonly LengthSpan[], taken: number | null): Blocks {
+function tabulateMap(map: LengthMap, spans: readonly LengthSpan[], taken: readonly number[]): Blocks {
   const { rows } = map;
   const shown = [...rows.entries()].filter(
-    ([nth, { isFix }]) => nth < CONFIGURATIONS_MAX || nth === taken || isFix,
+    ([nth, { isFix }]) => nth < CONFIGURATIONS_MAX || taken.includes(nth) || isFix,
   );
   const headings = spans.map((span) => formatSpan(map, span));
   const describeCell = (row: LengthRow, span: LengthSpan): Inline => {
     const cell = mergeCells(row, span);
-    return [tint(MAP_TONES[classifyMapCell(cell)], formatMapCell(cell))];
+    return [tint(MAP_TONES[classifyMapCell(cell)], formatCellFigures(cell))];
   };
+  const mark = (nth: number): string => (taken.includes(nth) ? `> ${rows[nth]!.label}` : rows[nth]!.label);
   const byLength: TableBlock = {
     kind: 'table',
     isChoice: true,
     isByMeasure: true,
-    columns: [
-      column('prose', formatCorner(map)),
-      ...shown.map(([nth, { label }]) => column('number', nth === taken ? `> ${label}` : label)),
-    ],
+    columns: [column('prose', formatCorner(map)), ...shown.map(([nth]) => column('number', mark(nth)))],
     rows: spans.map((span, nth) => ({
       cells: [headings[nth]!, ...shown.map(([, row]) => describeCell(row, span))],
     })),
   };
+  const layout = chooseLayout(map, spans);
+  // A terminal continues a table that fits in neither layout below, and marks no rows of such a table itself.
+  const isContinued = layout === null;
   return [
     {
       kind: 'table',
       isChoice: true,
-      // Long names then get a line of their own, but too many columns need a second table.
-      isByMeasure: headings.length > HEADINGS_MAX,
+      isByMeasure: isContinued,
       columns: [column('prose', formatCorner(map)), ...headings.map((each) => column('number', each))],
       rows: shown.map(([nth, row]) => ({
-        cells: [row.label, ...spans.map((span) => describeCell(row, span))],
-        ...(nth === taken && headings.length <= HEADINGS_MAX && { role: 'recommended' as const }),
+        cells: [isContinued ? mark(nth) : row.label, ...spans.map((span) => describeCell(row, span))],
+        ...(taken.includes(nth) && !isContinued && { role: 'recommended' as const }),
       })),
-      // The transposed map is only offered if the map fits the usual width, so only a narrow terminal uses it.
-      ...(headings.length <= HEADINGS_MAX &&
-        measureWidth(map, spans) <= LINE_COLUMNS && { transposed: byLength }),
+      ...(!isContinued && { transposed: byLength }),
     },
     countRest(rows.length - shown.length, 'in the report'),
   ];

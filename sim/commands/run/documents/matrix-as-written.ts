@@ -1,15 +1,9 @@
-/**
- * The first part of a matrix's answer, about the fault as written: the opening sentence, the timelines, a table and
- * `Why`. It does not depend on the map of other fault lengths.
- */
-import { findDrawnChoice, selectDrawn } from '../../../../reports/sweep/answer.ts';
+/** The part of a matrix's answer about the fault as written: the timelines, `Why`, and without a map a table. */
+import { selectDrawn } from '../../../../reports/sweep/answer.ts';
+import { findDrawnChoice } from '../../../analysis/sweep/contest.ts';
+import { stateChoice } from '../../../output/comparison/choice-words.ts';
 import { rankedColumns } from '../../../analysis/result/scorecard-columns.ts';
-import {
-  concludeMatrix,
-  countWins,
-  judgeCases,
-  type JudgedCase,
-} from '../../../output/comparison/answer-of-cases.ts';
+import { countWins, judgeCases, type JudgedCase } from '../../../output/comparison/answer-of-cases.ts';
 import { nameWithinCase } from '../../../output/comparison/case-names.ts';
 import { classifyMapCell } from '../../../analysis/sweep/map-outcomes.ts';
 import { MAP_OUTCOMES } from '../../../output/sweep/map-outcomes.ts';
@@ -19,9 +13,8 @@ import { formatColumn } from '../../../output/scorecard/scorecard-words.ts';
 import { formatWorstOutcome } from '../../../output/sweep/endings.ts';
 import { compareSeverity } from '../../../analysis/scorecard/run-order.ts';
 import { countUnfinishedRuns } from '../../../analysis/sweep/measures.ts';
-import type { SweepCell, SweepReport } from '../../../analysis/sweep/sweep.ts';
+import type { Recommendation, SweepCell, SweepReport } from '../../../analysis/sweep/sweep.ts';
 import { hasProblem, mergeScorecards } from '../../../analysis/scorecard/scorecard.ts';
-import { describeVerdict } from '../../../output/document/answer.ts';
 import {
   BEYOND_BRIEF,
   type Blocks,
@@ -39,71 +32,54 @@ import {
   tabulateConfigurations,
 } from '../../../output/document/configurations.ts';
 import { describeStackedRuns, explainStackedRuns } from '../../../output/document/stacked-runs.ts';
+import { tabulateWritten } from './length-map.ts';
 
 /** A table with more figures in a row does not fit 80 columns beside the names. */
 const FIGURES_MAX = 4;
 const PROBLEMS_MAX = 3;
 
-/** True if there is a choice, and other runs, such as with another length of the fault, might change it. */
-export function isOpenToOtherRuns({ cells, recommendations, isWithheld }: SweepReport): boolean {
-  return (
-    isWithheld === true || (recommendations.length > 0 && cells.some(({ fault }) => fault !== undefined))
-  );
-}
-
-function omitMap(sweep: SweepReport): SweepReport {
-  return { ...sweep, ...sweep.written };
-}
-
-/**
- * Describes the runs as written. The text is the same whether or not a map follows. If a map could change the choice,
- * the label is "As written", and the conclusion has the verdict.
- */
 export function describeWritten(sweep: SweepReport): Blocks {
-  const written = omitMap(sweep);
-  const cases = judgeCases(written);
+  const cases = judgeCases(sweep);
   const drawn = selectDrawn(sweep);
   const isAllDrawn = drawn.length === sweep.cells.length;
-  // If only one case is drawn, its timelines are named without the case, because the opening sentence names it.
-  const named = cases && !isAllDrawn ? nameWithinCase(sweep.cells, findDrawnChoice(sweep)!) : sweep.cells;
+  const isMapped = sweep.answer.length_map !== undefined;
+  // If only one case is drawn, its timelines are named without the case where the opening sentence names it.
+  const choice = cases && !isAllDrawn && !isMapped ? findDrawnChoice(sweep.recommendations) : undefined;
+  const named = choice ? nameWithinCase(sweep.cells, choice) : sweep.cells;
   const runs = drawn.map((each) => ({ ...each, name: named[each.cell]!.name }));
   const timelines = describeStackedRuns(runs);
-  const verdict = describeVerdict(concludeMatrix(written));
-  const text = written.recommendations.length > 0 ? describeWrittenLead(sweep) : verdict.text;
-  const inFull = tabulateConfigurations(written.answer);
+  const why = timelines ? explainStackedRuns(runs) : explainWorstRun(sweep);
+  if (isMapped) return [timelines, only(BEYOND_BRIEF, group(tabulateWritten(sweep))), why];
+  const inFull = tabulateConfigurations(sweep.answer);
   return [
-    { ...verdict, text, ...(isOpenToOtherRuns(sweep) && { label: 'As written', tone: 'fault' as const }) },
     timelines,
-    cases && group(tabulateCases(cases, written)),
-    only('brief', !cases && !(timelines && isAllDrawn) && group(tabulateInWords(written) ?? inFull)),
+    cases && group(tabulateCases(cases, sweep)),
+    only('brief', !cases && !(timelines && isAllDrawn) && group(tabulateInWords(sweep) ?? inFull)),
     only(BEYOND_BRIEF, group(inFull)),
-    timelines ? explainStackedRuns(runs) : explainWorstRun(sweep),
+    why,
   ];
 }
 
+/** How the configurations of a matrix without a map compare. There must be a choice. */
 export function describeWrittenLead(sweep: SweepReport): string {
-  const written = omitMap(sweep);
-  const choice = findDrawnChoice(sweep);
-  const cases = judgeCases(written);
-  const ofCase = cases?.find((each) => each.choice === choice)!.sentence ?? [];
-  return [cases ? countWins(cases) : written.answer.sentence, ofCase, explainCloseRivals(sweep)]
-    .flat()
-    .join(' ');
+  const { answer, recommendations, isWithheld } = sweep;
+  const choice = findDrawnChoice(recommendations)!;
+  const cases = judgeCases(sweep);
+  const ofCase = cases?.find((each) => each.choice === choice);
+  // The answer of a withheld choice also says why it is withheld.
+  const own = isWithheld ? stateChoice(recommendations[0]!, sweep).sentence : answer.sentence;
+  const hasLead = isWithheld ? isConclusive(recommendations[0]!, sweep) : answer.do_this !== null;
+  return [
+    ...(cases ? [countWins(cases), ofCase!.sentence] : [own]),
+    ...((ofCase ? ofCase.winners.length > 0 : hasLead) ? explainCloseRivals(sweep, choice) : []),
+  ].join(' ');
 }
 
 /**
  * Says why the best configuration beats each further rival whose timeline looks no worse. The opening sentence only
  * covers the worst rival.
  */
-function explainCloseRivals(sweep: SweepReport): readonly string[] {
-  const choice = findDrawnChoice(sweep);
-  const written = omitMap(sweep);
-  const winners = judgeCases(written)?.find((each) => each.choice === choice)!.winners;
-  if (choice === undefined) return [];
-  const hasLead = sweep.isWithheld
-    ? isConclusive(written.recommendations[0]!, written)
-    : written.answer.do_this !== null;
-  if (winners ? winners.length === 0 : !hasLead) return [];
+function explainCloseRivals(sweep: SweepReport, choice: Recommendation): readonly string[] {
   const cells = nameWithinCase(sweep.cells, choice);
   const own = cells[choice.cell]!;
   return selectDrawn(sweep)
@@ -114,9 +90,8 @@ function explainCloseRivals(sweep: SweepReport): readonly string[] {
 
 /** The table of cases, for a page. Null unless the matrix has several cases. */
 export function tabulateWrittenCases(sweep: SweepReport): Blocks {
-  const written = omitMap(sweep);
-  const cases = judgeCases(written);
-  return cases && tabulateCases(cases, written);
+  const cases = judgeCases(sweep);
+  return cases && tabulateCases(cases, sweep);
 }
 
 /** A row for each case, and a column for each configuration. */

@@ -1,11 +1,10 @@
-/** The first screen of a matrix: the answer as written, the map of other lengths, the conclusion and the fix. */
+/** The first screen of a matrix: the recommendation, its timelines, the map of the fault's lengths and the fix. */
 import { findOnlyChoice } from '../../../../reports/sweep/answer.ts';
 import { describeCircumstances } from '../../../output/comparison/case-names.ts';
-import { explainChangedChoice } from '../../../output/comparison/map-headline.ts';
 import { needsMap } from '../../../analysis/sweep/judge-choice.ts';
-import { classifyMapCell, dependsOnLength, isCleanRow } from '../../../analysis/sweep/map-outcomes.ts';
+import { classifyMapCell, isCleanRow } from '../../../analysis/sweep/map-outcomes.ts';
 import { MAP_OUTCOMES } from '../../../output/sweep/map-outcomes.ts';
-import { concludeMatrix, judgeCases } from '../../../output/comparison/answer-of-cases.ts';
+import { concludeMatrix, countWins, judgeCases } from '../../../output/comparison/answer-of-cases.ts';
 import { listChoiceLines } from '../../../output/comparison/choice-words.ts';
 import type { SweepReport } from '../../../analysis/sweep/sweep.ts';
 import { mergeScorecards } from '../../../analysis/scorecard/scorecard.ts';
@@ -26,42 +25,34 @@ import {
   TERMINAL,
 } from '../../../output/document/blocks.ts';
 import { listMapRemains, listRemains } from '../../../output/document/comparison.ts';
-import type { Medium } from '../../../output/document/document.ts';
+import type { Medium, VerdictBlock } from '../../../output/document/document.ts';
 import { describeLines } from '../../../output/document/tried-changes.ts';
 import { parseOverride } from '../../../scenario/settings/overrides.ts';
 import { describeMap, describePlacements, explainMap } from './length-map.ts';
-import {
-  describeWritten,
-  describeWrittenLead,
-  isOpenToOtherRuns,
-  tabulateWrittenCases,
-} from './matrix-as-written.ts';
+import { describeWritten, describeWrittenLead, tabulateWrittenCases } from './matrix-as-written.ts';
 import { getHeading } from '../../../output/words/create-answer.ts';
 
 export const AS_TEXT: readonly Medium[] = [...TERMINAL, 'markdown'];
 
 export function describeComparison(sweep: SweepReport): Blocks {
   const { length_map: map } = sweep.answer;
-  const taken = findOnlyChoice(sweep);
   const verdict = describeVerdict(concludeMatrix(sweep));
+  const reason = explainConclusion(sweep);
+  const taken = listTaken(sweep);
   return [
-    only(
-      'page',
-      verdict,
-      sweep.recommendations.length > 0 && paragraph(describeBelowHeadline(sweep, verdict.headline)),
-    ),
+    only('page', verdict, reason !== verdict.headline && paragraph(reason)),
     figure('timelines'),
-    only('page', group(tabulateWrittenCases(sweep))),
+    only('page', !map && group(tabulateWrittenCases(sweep))),
     figure('map'),
     only(
       AS_TEXT,
+      describeOpening(sweep, verdict, reason),
       describeWritten(sweep),
       map && [
         describeMap(map, taken),
-        dependsOnLength(map) && only(BEYOND_BRIEF, explainMap(map, sweep)),
+        only(BEYOND_BRIEF, explainMap(map, sweep)),
         describePlacements(map, taken),
       ],
-      isOpenToOtherRuns(sweep) && describeConclusion(sweep),
       describeFix(sweep),
       describeNotes(sweep),
       only('markdown', describeSettings(sweep)),
@@ -69,27 +60,35 @@ export function describeComparison(sweep: SweepReport): Blocks {
   ];
 }
 
-/** For a page, whose headline is the conclusion: what the timelines show, and why the conclusion may differ. */
-function describeBelowHeadline(sweep: SweepReport, headline: string | undefined): string {
-  const lead = describeWrittenLead(sweep);
-  return [lead === headline ? '' : `As written: ${lead}`, explainChangedChoice(sweep)].join(' ').trim();
+/** The rows that a map marks: the recommended one, or the winners of each case. */
+function listTaken(sweep: SweepReport): readonly number[] {
+  const ofCases = judgeCases(sweep)?.flatMap(({ choice, winners }) =>
+    winners.length > 0 ? [choice.cell, ...choice.equals] : [],
+  );
+  return ofCases ?? [findOnlyChoice(sweep) ?? []].flat();
 }
 
-function describeConclusion(sweep: SweepReport): Blocks {
-  if (sweep.isWithheld || judgeCases(sweep)) {
-    const whole = concludeMatrix(sweep);
-    return group({ ...describeVerdict(whole), text: getHeading(whole) });
-  }
-  const { answer, written, recommendations } = sweep;
-  const change = explainChangedChoice(sweep);
-  const isExplained = written === undefined || written.answer.sentence === answer.sentence;
-  const inBrief = answer.do_this === null ? 'These runs show no winner.' : addPrice(sweep);
-  // The conclusion omits its reason if the opening sentence or `change` has given it.
-  const isBrief = isExplained || (change !== '' && answer.do_this !== null);
-  const text = isBrief
-    ? describeCircumstances(recommendations[0]!, recommendations) + inBrief
-    : answer.sentence;
-  return group({ ...describeVerdict(answer), text }, field('', change));
+/** Who beats whom, and by what. Empty if the conclusion needs no more words. */
+function explainConclusion(sweep: SweepReport): string {
+  const { answer, recommendations, isWithheld } = sweep;
+  if (recommendations.length === 0) return '';
+  if (answer.length_map === undefined) return (isWithheld ? 'As written: ' : '') + describeWrittenLead(sweep);
+  const cases = judgeCases(sweep);
+  return cases ? countWins(cases) : (answer.do_this?.gain ?? '');
+}
+
+/** The recommendation, and below it the reason. Without a fault that has a length, the reason says it all. */
+function describeOpening(sweep: SweepReport, verdict: VerdictBlock, reason: string): Blocks {
+  const { answer, cells, recommendations, isWithheld } = sweep;
+  if (recommendations.length === 0) return verdict;
+  if (!isWithheld && cells.every(({ fault }) => fault === undefined)) return { ...verdict, text: reason };
+  const state = (): string => {
+    if (isWithheld || judgeCases(sweep)) return getHeading(concludeMatrix(sweep));
+    if (answer.do_this === null) return answer.sentence;
+    return describeCircumstances(recommendations[0]!, recommendations) + addPrice(sweep);
+  };
+  const text = state();
+  return [{ ...verdict, text }, reason !== text && field('', reason)];
 }
 
 /**
@@ -104,10 +103,10 @@ function addPrice({ answer, cells, recommendations: [choice] }: SweepReport): st
 }
 
 function describeNotes(sweep: SweepReport): Blocks {
-  const { answer, written, winnerAnswer } = sweep;
+  const { answer, winnerAnswer } = sweep;
   const fix = winnerAnswer?.do_this ?? null;
-  // These notes are omitted if the table of cases shows the choice for each case, and no map can change it.
-  const ofChoices = written === undefined && judgeCases(sweep) ? [] : answer.remarks;
+  // These notes are omitted if the table of cases shows the choice for each case.
+  const ofChoices = answer.length_map === undefined && judgeCases(sweep) ? [] : answer.remarks;
   return describeCaveats([
     ...ofChoices,
     ...listAssumedLines(answer),
@@ -121,8 +120,7 @@ function describeNotes(sweep: SweepReport): Blocks {
 export function describeBelowMap(sweep: SweepReport): Blocks {
   const { length_map: map } = sweep.answer;
   return [
-    map && !dependsOnLength(map) && describeMap(map, null),
-    map && describePlacements(map, findOnlyChoice(sweep)),
+    map && describePlacements(map, listTaken(sweep)),
     describeFix(sweep),
     describeNotes(sweep),
     describeSettings(sweep),
@@ -159,7 +157,7 @@ function describeFix({
     return map && !isCleanRow(map.rows[choice!.cell]!) && remark('Do this', remains.join(' '));
   }
   // The table of the fix's other runs is omitted if the last row of the map shows them.
-  const isOnMap = map !== undefined && dependsOnLength(map) && map.rows.at(-1)!.isFix;
+  const isOnMap = map !== undefined && map.rows.at(-1)!.isFix;
   const { other_runs: _, ...withoutTable } = advice;
   const shown = isOnMap
     ? { ...withoutTable, claims: advice.claims?.filter(({ kind }) => kind !== 'checked') }

@@ -141,14 +141,7 @@ function describeSpread({ answer, cells: [cell] }: SweepReport, rerun: string | 
 }
 
 function explainChoice(
-  {
-    recommendations,
-    cells,
-    contenders = cells,
-    ranksByLightTraffic = false,
-    ranksByPlacement = false,
-    answer: { length_map: map },
-  }: SweepReport,
+  { recommendations, cells, contenders = cells, answer: { length_map: map } }: SweepReport,
   name: (cell: SweepCell, nth: number) => string,
 ): Blocks {
   const pick = (nth: number): SweepCell => ({ ...cells[nth]!, name: name(cells[nth]!, nth) });
@@ -160,7 +153,7 @@ function explainChoice(
       const risk = isParted ? " Resolving its partition discards one side's messages." : '';
       return (
         (map
-          ? describeMapLead({ map, contenders, ranksByLightTraffic, ranksByPlacement }, cells, cell, nth)
+          ? describeMapLead({ map, contenders }, cell, nth)
           : describeLead(pick(cell), pick(nth), isUnfinished)) + risk
       );
     });

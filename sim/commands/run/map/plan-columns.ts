@@ -26,13 +26,29 @@ const SETTLED_US = 75 * SECOND_US;
 interface PlannedLength {
   readonly us: number;
   readonly seeds: number;
+  /** The tick time whose detection this length is aimed at. */
+  readonly ticktimeUs?: number;
+}
+
+export interface PlannedColumn extends LengthColumn {
+  /** The tick times whose detection this length is aimed at. Absent if it concerns every configuration. */
+  readonly ticktimesUs?: readonly number[];
+}
+
+function listTicktimesUs(scenario: Scenario): readonly number[] {
+  return [scenario.netTicktimeUs, findShortestTicktimeUs(scenario)];
+}
+
+/** False for a length that is only aimed at the tick times of other configurations. */
+export function concerns({ ticktimesUs }: PlannedColumn, scenario: Scenario): boolean {
+  return ticktimesUs?.some((us) => listTicktimesUs(scenario).includes(us)) ?? true;
 }
 
 /** The lengths in the order of their importance. The first is the longest. */
 function listLengths(
   scenarios: readonly Scenario[],
 ): Record<'essential' | 'further', readonly PlannedLength[]> {
-  const ticks = [...new Set(scenarios.flatMap((each) => [each.netTicktimeUs, findShortestTicktimeUs(each)]))]
+  const ticks = [...new Set(scenarios.flatMap(listTicktimesUs))]
     .toSorted((a, b) => b - a)
     .map((netTicktimeUs) => ({ netTicktimeUs }));
   const plan = (us: number): PlannedLength => ({ us, seeds: SEEDS });
@@ -42,7 +58,7 @@ function listLengths(
   return {
     essential: [
       longest,
-      ...ticks.map(({ netTicktimeUs: us }) => ({ us, seeds: RACE_SEEDS })),
+      ...ticks.map(({ netTicktimeUs: us }) => ({ us, seeds: RACE_SEEDS, ticktimeUs: us })),
       plan(Math.max(SECOND_US, computeUndetectedUs(ticks.at(-1)!))),
     ],
     further: [
@@ -50,10 +66,11 @@ function listLengths(
       ...ticks.map((tick) => ({
         us: Math.round((tick.netTicktimeUs + computeDetectionUs(tick, 0)) / 2 / SECOND_US) * SECOND_US,
         seeds: RACE_SEEDS,
+        ticktimeUs: tick.netTicktimeUs,
       })),
-      ...ticks.map((tick) => plan(computeDetectionUs(tick, 0))),
+      ...ticks.map((tick) => ({ ...plan(computeDetectionUs(tick, 0)), ticktimeUs: tick.netTicktimeUs })),
       // The earliest detection, without the margin for TCP's backoff.
-      ...ticks.map((tick) => plan(2 * computeUndetectedUs(tick))),
+      ...ticks.map((tick) => ({ ...plan(2 * computeUndetectedUs(tick)), ticktimeUs: tick.netTicktimeUs })),
     ],
   };
 }
@@ -63,7 +80,7 @@ export function planColumns(
   scenarios: readonly Scenario[],
   lightened: 'none' | 'all_but_longest' | 'all',
   seedsAsked = 1,
-): readonly LengthColumn[] | null {
+): readonly PlannedColumn[] | null {
   // A matrix that varies the length asks about those lengths.
   if (variesFaultLength(scenarios)) return null;
   const { essential, further } = listLengths(scenarios);
@@ -90,6 +107,10 @@ export function planColumns(
   // Light runs have a budget of their own, so that heavy traffic does not cost the races their seeds.
   const afford = (light: boolean): number =>
     Math.min(1, MESSAGES_MAX / sum(({ us, seeds, cost }) => (isLightAt(us) === light ? seeds * cost : 0)));
+  const listAims = (us: number): Pick<PlannedColumn, 'ticktimesUs'> => {
+    const aims = [...essential, ...further].filter((each) => each.us === us).map((each) => each.ticktimeUs);
+    return aims.every((each) => each !== undefined) ? { ticktimesUs: aims } : {};
+  };
   return chosen
     .toSorted((a, b) => a.us - b.us)
     .map(({ us, seeds }) => ({
@@ -98,6 +119,7 @@ export function planColumns(
       isWritten: false,
       isRanked: true,
       hasLightTraffic: isLightAt(us),
+      ...listAims(us),
     }));
 }
 

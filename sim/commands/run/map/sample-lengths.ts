@@ -4,7 +4,7 @@ import type { LengthColumn } from '../../../analysis/result/length-map.ts';
 import { compareRuns, type RankedRun, rankRun } from '../../../analysis/sweep/ranked-run.ts';
 import { weighStake } from '../../../analysis/sweep/measures.ts';
 import type { Rounds } from '../../../runner/rounds.ts';
-import { lightenTraffic, stageLength } from './stage-length.ts';
+import { stageLength } from './stage-length.ts';
 import { reread } from '../../../fixes/edits/reread.ts';
 import { tryIfValid, toRereadOptions, formatChange } from '../../../fixes/edits/change.ts';
 import type { FaultPlacement } from '../../../fixes/trials/placements.ts';
@@ -38,10 +38,9 @@ function startSample(
   column: LengthColumn,
   placement?: FaultPlacement,
 ) {
-  const sample: { runs: RankedRun[]; worst: LengthSample['worst'] } = { runs: [], worst: null };
-  const ofTraffic = column.hasLightTraffic ? lightenTraffic(written) : [];
+  const sample = { runs: [] as RankedRun[], seeds: column.seeds, worst: null as LengthSample['worst'] };
   const staged = column.isWritten
-    ? ofTraffic
+    ? []
     : stageLength(written, Math.round(column.seconds! * SECOND_US), column.hasLightTraffic);
   const changes = staged && [...staged, ...(placement?.place(written) ?? [])];
   const scenario = changes && tryIfValid(() => reread(written, changes));

@@ -54,10 +54,6 @@ export function lightenTraffic(scenario: Scenario): readonly Change[] {
 }
 
 /** The rate of each publisher; null for one without a limit. */
-export function listRates({ workloads }: Scenario, isLight = false): readonly (number | null)[] {
-  return workloads
-    .filter(isOriginator)
-    .map(({ ratePerSecond: rate }) =>
-      isLight && rate !== null ? Math.min(rate, LIGHT_RATE_PER_SECOND) : rate,
-    );
+export function listRates({ workloads }: Scenario): readonly (number | null)[] {
+  return workloads.filter(isOriginator).map(({ ratePerSecond }) => ratePerSecond);
 }

@@ -86,9 +86,15 @@ function writeSetFields({ remarks, length_map: map, hit_services: hits }: SetAns
 function writeLengthMap({ placements, ...map }: LengthMap): JsonLengthMap {
   return {
     ...map,
-    rows: map.rows.map((row) => ({ ...row, cells: row.cells.map((cell) => cell && writeLengthCell(cell)) })),
+    rows: map.rows.map((row) => ({
+      ...row,
+      cells: row.cells.map((cell) => (cell ? writeLengthCell(cell) : null)),
+    })),
     ...(placements && {
-      placements: placements.map((moved) => ({ ...writeLengthMap(moved), weakRow: moved.weakRow })),
+      placements: placements.map(({ changesChoice: _changesChoice, ...moved }) => ({
+        ...writeLengthMap(moved),
+        weakRow: moved.weakRow,
+      })),
     }),
   };
 }
