@@ -74,6 +74,11 @@ const TASKS = {
     usage: 'SEED COUNT [--file SCENARIO] [--results FILE]',
     purpose: 'Check that variations find the losses that a dense sweep of fault lengths finds.',
   },
+  matrices: {
+    entry: 'matrices/main.ts',
+    usage: 'SEED COUNT --previous FOLDER [--results FILE] [--keep FOLDER]',
+    purpose: 'Compare the time and the recommendation of drawn matrices with a release that runs every cell.',
+  },
   instants: {
     entry: 'instants/main.ts',
     usage: 'SEED COUNT [--keep FOLDER]',
