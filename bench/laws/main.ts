@@ -7,8 +7,11 @@
  *   --topologies     the same, with fan-out, streams, dead letters, RPC and shovels in turn
  *   --recoveries     draws streams, leadership transfers and healed faults in turn
  *   --systems        draws systems of services, each with one fault
+ *   --light          with --systems: draws two pipelines instead of four, with less traffic
  *   --two-faults     gives every second incident or system two faults, and the others one
- *   --coverage        applies no law, and measures in one run each how many long waits the records explain
+ *   --coverage       applies no law, and measures in one run each how many long waits the records explain
+ *   --moved          applies only the law Moved, and measures the share of the long waits that records explain
+ *   --previous PATH  with --moved: judges the built checkout of another release
  *   --from N         begins with the Nth incident, so that processes can share a seed
  *   --law NAME       applies only this law; can be repeated
  *   --no-reruns      judges the answer that rests on records alone, as that of `--json` does
@@ -28,6 +31,8 @@ import { listUndrawnKeys } from './incidents/further-keys.ts';
 import { drawRecovery } from './incidents/recovery.ts';
 import type { FaultCount } from './incidents/steps.ts';
 import { answerLaws, applyLaws, type LawFindings } from './laws.ts';
+import { checkMoved } from './moved/moved.ts';
+import { loadRelease, runWithSources } from './moved/programs.ts';
 import { AnswerTrial } from './trial.ts';
 import { drawVariant } from './incidents/variant.ts';
 import { drawTopologyVariant } from './outcomes/draw.ts';
@@ -40,7 +45,10 @@ const { values, positionals } = parseArgs({
     recoveries: { type: 'boolean' },
     systems: { type: 'boolean' },
     'two-faults': { type: 'boolean' },
+    light: { type: 'boolean' },
     coverage: { type: 'boolean' },
+    moved: { type: 'boolean' },
+    previous: { type: 'string' },
     from: { type: 'string', default: '0' },
     law: { type: 'string', multiple: true },
     'no-reruns': { type: 'boolean' },
@@ -62,12 +70,16 @@ const draw =
   (values.recoveries && drawRecovery) ||
   (values.bundled && drawVariant) ||
   ((from: number, index: number) =>
-    (values.systems ? drawSystemIncident : drawIncident)(from, index, countFaults(index)));
+    values.systems
+      ? drawSystemIncident(from, index, countFaults(index), values.light)
+      : drawIncident(from, index, countFaults(index)));
 const indexes = Array.from({ length: isDrawn ? count : 0 }, (_, nth) => Number(values.from) + nth);
+const runText = values.previous === undefined ? runWithSources : await loadRelease(values.previous);
 
 function tryLaws(text: string): LawFindings {
   try {
     const trial = new AnswerTrial(text, { isSampled: isDrawn, withoutReruns: values['no-reruns'] });
+    if (values.moved) return checkMoved(trial, runText);
     const { scenario } = trial;
     return values.coverage
       ? measureCoverage(simulate(scenario, { seed: scenario.seed }).result)

@@ -5,6 +5,7 @@ import type { RunResult } from '../../sim/analysis/result/result.ts';
 import type { WaitPart } from '../../sim/analysis/result/wait-parts.ts';
 import type { Violation } from '../checker/violation.ts';
 import { runBystanders } from './bystander.ts';
+import { halve, listSharedPaths } from './halve-timer.ts';
 import { type AnswerLaw, joinLaws } from './law.ts';
 import {
   formatPeriod,
@@ -94,22 +95,6 @@ function tryHalf(trial: AnswerTrial, { wait, part, setting }: NamedTimer): reado
   return [
     { kind: `idle timer: ${part.kind}`, claim, problem: `with ${value}, it is ${formatPeriod(after)}` },
   ];
-}
-
-/** Halves each number in the value. It rounds down unless that gives 0, because many timers take no fractions. */
-function halve(value: string): string | number {
-  const text = value.replaceAll(/\d+(?:\.\d+)?/g, (digits) => {
-    const half = Number(digits) / 2;
-    return String(Math.floor(half) || half);
-  });
-  return Number(text) || text;
-}
-
-/** The path of a client's timer for each workload of its service. All must change, because they share its messages. */
-function listSharedPaths(path: string, workloads: readonly string[]): readonly string[] {
-  const own = workloads.find((name) => path.startsWith(`workloads.${name}.`));
-  if (own === undefined) return [path];
-  return workloads.map((name) => `workloads.${name}${path.slice(`workloads.${own}`.length)}`);
 }
 
 /** The same part in another run: the one of its kind, or else one that has only changed its kind. */

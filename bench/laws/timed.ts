@@ -1,4 +1,7 @@
-/** Timed: a timer explains no more of a wait than it can last, and no time in which the cluster was down. */
+/**
+ * Timed: a timer explains no more of a wait than it can last, no part that ends before it could expire, and no time in
+ * which the cluster was down.
+ */
 import type { WaitPart } from '../../sim/analysis/result/wait-parts.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { isOriginator } from '../../sim/scenario/workload-roles.ts';
@@ -12,6 +15,15 @@ const SECOND_US = 1_000_000;
 const SLACK_SECONDS = 3;
 const NET_SETUP_SECONDS = 7;
 const DEFAULT_HEARTBEAT_SECONDS = 60;
+
+/** Timers that detect a silence. The last heartbeat or tick can come up to half of their length before the fault. */
+const DETECTIONS: ReadonlySet<string> = new Set([
+  'heartbeat_timeout',
+  'session_kept',
+  'net_tick_timeout',
+  'node_paused',
+]);
+const EXPIRY_SHARE_MIN = 0.5;
 
 /** The longest that one round of a timer lasts, in seconds. `cited` is the value of the part's setting. */
 type TimerLimit = (scenario: Scenario, cited: number | undefined) => number;
@@ -63,6 +75,13 @@ export const checkTimed: AnswerLaw = ({ scenario, recording, tallies }) => {
         claim,
         problem: `it lasts ${limitSeconds} s at most`,
       };
+    const earliest = (part.fault?.time ?? 0) + EXPIRY_SHARE_MIN * (readSeconds(part) ?? 0);
+    if (DETECTIONS.has(part.kind) && part.until < earliest)
+      return {
+        kind: `shorter than its timer: ${part.kind}`,
+        claim,
+        problem: `it cannot expire before ${earliest} s`,
+      };
     const downSeconds = measureDownSeconds(recording, part);
     return downSeconds < LONG_WAIT_SECONDS
       ? []
@@ -77,8 +96,11 @@ export const checkTimed: AnswerLaw = ({ scenario, recording, tallies }) => {
 };
 
 function readSeconds({ settings: [setting] }: WaitPart): number | undefined {
-  const [, amount, unit] = /^([\d.]+)(ms|s|m)$/.exec(setting?.value ?? '') ?? [];
-  return unit === undefined ? undefined : Number(amount) * { ms: 0.001, s: 1, m: 60 }[unit]!;
+  const [, amount, unit] = /^([\d.]+)(ms|s|m)?$/.exec(setting?.value ?? '') ?? [];
+  // Frameworks take a heartbeat as a plain number of seconds. The unit of other plain numbers varies.
+  if (unit === undefined)
+    return amount !== undefined && /heartbeat/i.test(setting!.key) ? Number(amount) : undefined;
+  return Number(amount) * { ms: 0.001, s: 1, m: 60 }[unit]!;
 }
 
 /** A wait begins with the last success, which can be one turn of a publisher before the work stopped. */

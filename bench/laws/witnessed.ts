@@ -8,7 +8,7 @@ import { seconds, within } from '../checker/pictures/truth.ts';
 import type { TrackedCopy, TrackedMessage } from '../checker/recording.ts';
 import type { Violation } from '../checker/violation.ts';
 import { checkAssertedEvents } from './asserted-events.ts';
-import { checkLostQuorum, checkUnroutedLetters } from './dated-causes.ts';
+import { checkEventTimes, checkLostQuorum, checkUnroutedLetters } from './dated-causes.ts';
 import type { AnswerLaw } from './law.ts';
 import type { AnswerTrial } from './trial.ts';
 
@@ -25,6 +25,7 @@ export const checkWitnessed: AnswerLaw = (trial) => {
     ...checkLosses(trial),
     ...checkPlaces(trial),
     ...checkQuorumBadges(trial),
+    ...checkEventTimes(trial),
     ...checkLostQuorum(trial),
     ...checkUnroutedLetters(trial),
   ];

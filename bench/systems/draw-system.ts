@@ -52,13 +52,19 @@ export interface DrawnSystem {
 }
 
 /** A second fault hits any node, during the first one or after it. */
-export function drawSystem(seed: number, hasSecondFault = false): DrawnSystem {
+export function drawSystem(
+  seed: number,
+  hasSecondFault = false,
+  pipelineCount = PUBLISHERS.length,
+): DrawnSystem {
   const dice = new SetupDice(`system/${seed}`);
   const rabbitmq = dice.pick(['3.10', '3.13', '3.13', '4.2', '4.2']);
   const hasMnesia = rabbitmq.startsWith('3.');
   const node = dice.pick(NODES);
   const names = dice.shuffle([...SUBSCRIBERS]);
-  const pipelines = PUBLISHERS.map((name) => drawPipeline(dice, name, names, hasMnesia && dice.chance(0.4)));
+  const pipelines = PUBLISHERS.slice(0, pipelineCount).map((name) =>
+    drawPipeline(dice, name, names, hasMnesia && dice.chance(0.4)),
+  );
 
   const sound = dice.pick(pipelines);
   const kinds = dice.shuffle(Object.keys(WEAKNESSES) as Weakness[]);
@@ -73,11 +79,12 @@ export function drawSystem(seed: number, hasSecondFault = false): DrawnSystem {
   });
 
   const fault = dice.pick(FAULT_DRAWS);
-  // At most one of the three weaknesses is a publisher's.
+  // At most one of the weaknesses is a publisher's.
   const weakSubscribers = planted.flatMap(({ publisher, weakness }) =>
     weakness && weakness.workload !== publisher ? [weakness.workload] : [],
   );
-  const target = { node, subscriber: dice.pick(weakSubscribers), length: dice.seconds(25, 40) };
+  const subscribers = weakSubscribers.length > 0 ? weakSubscribers : sound.stages.map(({ name }) => name);
+  const target = { node, subscriber: dice.pick(subscribers), length: dice.seconds(25, 40) };
   const scenario = {
     name: `system-${seed}`,
     rabbitmq,

@@ -18,6 +18,7 @@ export interface DrawnIncident {
 }
 
 const TRAFFIC_AFTER_STEPS_SECONDS = 20;
+const LIGHT_SETTLE = '45s';
 const DRAWS_MAX = 20;
 
 /** With the same schema, the same seed and index always give the same valid scenario. */
@@ -39,10 +40,23 @@ export function drawIncident(seed: number, index: number, faults?: FaultCount): 
   throw new Error(`${name}: ${DRAWS_MAX} draws in a row were invalid`);
 }
 
-/** A system of services, in the form of an incident. */
-export function drawSystemIncident(seed: number, index: number, faults: FaultCount = 1): DrawnIncident {
+/** A system of services, in the form of an incident. A light one has two pipelines at a message a second. */
+export function drawSystemIncident(
+  seed: number,
+  index: number,
+  faults: FaultCount = 1,
+  isLight = false,
+): DrawnIncident {
   const name = `system-${seed}-${index}`;
-  const { scenario, fault } = drawSystem(new SetupDice(name).between(0, 2 ** 30), faults === 2);
+  const { scenario, fault } = drawSystem(
+    new SetupDice(name).between(0, 2 ** 30),
+    faults === 2,
+    isLight ? 2 : undefined,
+  );
   const data = { ...scenario, name } as unknown as IncidentData;
+  if (isLight) {
+    data['settle'] = LIGHT_SETTLE;
+    for (const { publish } of data.workloads) if (publish) publish['rate'] = '1/s';
+  }
   return { name, data, text: formatIncident(data), traits: [fault] };
 }
