@@ -188,9 +188,10 @@ export abstract class LibrarySocket<Received extends object> implements TcpOwner
   }
 
   protected leave(how: 'fin' | 'reset', because = NO_RECORD): void {
+    // The same timer also limits the handshakes that open and close a connection.
+    if (this.end !== undefined) this.end.hasTimedOut = this.isTimerDue && this.state === 'open';
     this.state = 'closed';
     this.simulation.cancel(this.timer);
-    if (this.end !== undefined) this.end.hasTimedOut = this.isTimerDue;
     this.end?.close(how, because || this.because);
     this.inbox = undefined;
   }

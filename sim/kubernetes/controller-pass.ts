@@ -14,6 +14,8 @@ export interface Pass {
   readonly remove: readonly number[];
   /** The pod that holds the controller up; null if nothing is left to do. */
   readonly waitsFor: Awaited | null;
+  /** Ordinals of the missing pods that are not created until that pod is ready. */
+  readonly withheld?: readonly number[];
 }
 
 interface Awaited {
@@ -62,7 +64,12 @@ function planReplicasPass(set: SetObject, pods: PodsByOrdinal, { nowUs }: PassOp
   for (let ordinal = 0; ordinal < set.replicas; ordinal++) {
     const pod = pods.get(ordinal);
     const until = pod !== undefined && isOrdered ? findAwaitedState(pod, set.minReadySeconds, nowUs) : null;
-    if (until !== null) return { ...IDLE, waitsFor: { ordinal, until } };
+    if (until !== null) {
+      const withheld = Array.from({ length: set.replicas }, (_, each) => each).filter(
+        (each) => !pods.has(each),
+      );
+      return { ...IDLE, waitsFor: { ordinal, until }, ...(withheld.length > 0 && { withheld }) };
+    }
     if (pod !== undefined) continue;
     create.push({ ordinal, revision: chooseRevision(set, ordinal) });
     if (isOrdered) break;

@@ -1,5 +1,6 @@
 /** The StatefulSet controller: creates and deletes pods, one pass after each change (KB-1). */
 import type { EventHandle } from '../kernel/virtual-clock.ts';
+import { podsWithheld } from '../world/records/announcements.ts';
 import { podAwaited, podsComplete } from '../world/records/pods.ts';
 import { rulesByName } from '../catalog/rules/registry.ts';
 import type { UpdateRules } from './releases.ts';
@@ -30,7 +31,7 @@ export class StatefulSetController {
     const { api, rules } = this;
     const { simulation, set } = api;
     const { nowUs } = simulation;
-    const { create, remove, waitsFor } = planControllerPass(set, api.podList, { ...rules, nowUs });
+    const { create, remove, waitsFor, withheld } = planControllerPass(set, api.podList, { ...rules, nowUs });
     if (create.length + remove.length > 0 || waitsFor !== null) this.markRules(waitsFor !== null);
     simulation.runCausedBy(api.setCause, () => {
       for (const { ordinal, revision } of create)
@@ -38,6 +39,11 @@ export class StatefulSetController {
       for (const ordinal of remove) this.remove(ordinal);
     });
     this.tell(waitsFor);
+    if (withheld !== undefined)
+      simulation.journal.announce(podsWithheld, {
+        node: this.formatName(waitsFor!.ordinal),
+        pods: withheld.map((ordinal) => this.formatName(ordinal)).join(' '),
+      });
     this.lookAgain();
     if (create.length + remove.length === 0 && waitsFor === null) this.complete();
   }

@@ -19,9 +19,12 @@ export function describeStrategyOutage(
   const round = outage && partitions.findRound(outage);
   if (!round) return null;
   const { winner, losers } = round;
-  return followsAbort(outage, round)
+  const restart = followsAbort(outage, round)
     ? `Autoheal's winner, ${winner}, was still waiting for ${list(losers)} to stop, and restarted ${chooseVerb(losers, 'it', 'them')} after all`
     : `Autoheal kept ${winner}'s side and restarted ${list(losers)}`;
+  if (!partitions.isOverdueRestart(outage)) return restart;
+  const loser = losers.length === 1 ? ', which' : `. ${outage.node}`;
+  return `${restart}${loser} stayed stopped for a minute because the winner never told it to start`;
 }
 
 /** Puts the reason that RabbitMQ logs for an aborted or refused autoheal into a clause. */

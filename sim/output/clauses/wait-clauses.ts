@@ -47,11 +47,11 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
     `Client "${client}" does not open another ${findClientWords(history, client).channel}`,
   no_resubscribe: (client) => `Consumer "${client}" did not resubscribe`,
   missing_queue: (client, queue) =>
-    `Consumer "${client}" went on without queue "${queue}", and only looked for it once a minute`,
+    `Consumer "${client}" kept running without the missing queue "${queue}", and retried it only once a minute`,
   abandoned: (client) => `The client library of "${client}" timed out, and stays connected without consuming`,
   lost_confirm: (client) =>
     `The client library of "${client}" kept waiting for a confirm on the lost connection, until its own timeout`,
-  stopped: (client) => `Client "${client}" never starts again`,
+  stopped: (client) => `Client "${client}" is never restarted`,
   frozen: (client) => `Client "${client}" stopped responding without closing its connection`,
   prefetch: (client, _, reading) =>
     reading.cited('ack') === undefined

@@ -4,6 +4,7 @@
  * PAR-24). The process ends when the application is up again. So a node that loses its majority while it boots after a
  * pause does not pause again.
  */
+import { autohealStartOverdue } from '../../world/records/announcements.ts';
 import { ErlangProcess } from '../../world/erlang/erlang-process.ts';
 import type { Message } from '../../world/erlang/message.ts';
 import { perform, wait, type Task } from '../../kernel/task.ts';
@@ -93,6 +94,8 @@ class RestartProcess extends OutsideProcess {
       case 'autoheal_safe_to_start':
         return this.decide(this.memory);
       case 'safe_to_start_timeout':
+        if (this.verdict === null)
+          this.vm.simulation.journal.announce(autohealStartOverdue, { node: this.vm.node });
         return this.decide(null);
       default:
         return message satisfies never;

@@ -81,3 +81,12 @@ export const outputDelayed = record(
 export const longestTaskBegan = record('longest_task_began', 'workload duration');
 /** Follows the `published` record of a handler module's output. Only the run shows where such a message is sent. */
 export const outputAddressed = record('output_addressed', 'message exchange key');
+/**
+ * Follows `waiting_for_tables`. `peers` is a space-separated list of the nodes that the booting node has not met, and
+ * that may have newer tables (CLU-12).
+ */
+export const tablesAwaited = record('tables_awaited', 'node peers');
+/** The StatefulSet controller does not create `pods`, a space-separated list, until `node` is ready (KB-2). */
+export const podsWithheld = record('pods_withheld', 'node pods');
+/** A loser of autoheal starts again without the winner's permission, for which it has waited a minute (PAR-24). */
+export const autohealStartOverdue = record('autoheal_start_overdue', 'node');

@@ -150,7 +150,9 @@ export class WaitDivider {
           waitCause.reason?.endedUs === undefined &&
           listWaitingWorkloads(waitCause).some((name) => workloads.includes(name)),
       ) ?? {};
-    return [...pieces.slice(0, -1), { ...last, reason }];
+    const before = pieces.at(-2);
+    const step = before !== undefined && before.reason?.kind === reason?.kind ? before.step : last.step;
+    return [...pieces.slice(0, -1), { ...last, reason, step }];
   }
 
   /**

@@ -31,7 +31,7 @@ export class WaitExplainer {
 
   divide(period: HeldPeriod): readonly ResolvedPiece[] {
     const resolved = new Map<WaitReason | null, Reason | null>();
-    const pieces = absorbIdleTimers(this.obstacles.divide(period)).map((piece) => {
+    const pieces = absorbIdleTimers(dropIdlePhases(this.obstacles.divide(period))).map((piece) => {
       const concurrent = explainConcurrent(piece);
       // A piece without an ending is described by its reason, which must then be the fault's.
       const reason = (piece.ending ? null : concurrent) ?? piece.reason;
@@ -41,7 +41,7 @@ export class WaitExplainer {
         reason: getOrInsert(resolved, reason, () => this.resolve(reason)),
       };
     });
-    return pieces.flatMap((piece) => this.splitAtFreeze(piece));
+    return joinAttempts(pieces.flatMap((piece) => this.splitAtFreeze(piece)));
   }
 
   explain(period: HeldPeriod): Reason | null {
@@ -78,6 +78,44 @@ export class WaitExplainer {
   private resolve(reason: WaitReason | null): Reason | null {
     return reason && resolveReason(this.history, reason);
   }
+}
+
+/**
+ * Drops the ending of a phase that has freed nothing, such as the return of a node: the obstacle that it was a phase of
+ * went on for long, and neither it nor another phase ended then.
+ */
+function dropIdlePhases(pieces: readonly ExplainedPiece[]): readonly ExplainedPiece[] {
+  const kept: ExplainedPiece[] = [];
+  for (const piece of pieces.toReversed()) {
+    const next = kept.at(-1);
+    const isIdle =
+      next?.ending === undefined &&
+      next?.reason === piece.reason &&
+      piece.reason !== null &&
+      piece.path.length > next.path.length &&
+      measureSpansUs([next]) >= LONG_WAIT_US;
+    if (isIdle) kept[kept.length - 1] = { ...next, fromUs: piece.fromUs };
+    else kept.push(piece);
+  }
+  return kept.toReversed();
+}
+
+/** A node tries to connect again for each call to a lost peer, so a series of attempts only ends with its absence. */
+function joinAttempts(pieces: readonly ResolvedPiece[]): readonly ResolvedPiece[] {
+  const joined: ResolvedPiece[] = [];
+  for (const [nth, piece] of pieces.entries()) {
+    const { series } = pieces[nth - 1]?.ending ?? {};
+    const own = piece.ending?.series;
+    // The last attempt of a series succeeds if the partition heals meanwhile.
+    const isLast = pieces[nth - 2]?.ending?.series !== undefined && piece.ending?.kind === 'partition_ended';
+    if (series === undefined || (own === undefined && !isLast)) {
+      joined.push(piece);
+      continue;
+    }
+    const isOver = isLast || own!.untilUs <= piece.untilUs + SHORT_WAIT_US;
+    joined.push({ ...piece, fromUs: joined.pop()!.fromUs, ending: isOver ? series.ending : undefined });
+  }
+  return joined;
 }
 
 /**

@@ -37,7 +37,6 @@ const REPEATABLE: ReadonlySet<WaitEnding['kind']> = new Set([
   'watchdog',
   'heartbeat_timeout',
   'call_timeout',
-  'net_setup_timeout',
   'fsync_done',
   'alarm_cleared',
 ]);

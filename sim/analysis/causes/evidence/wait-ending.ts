@@ -19,6 +19,8 @@ export interface EndingSubjects {
   retransmission: [];
   connection_reset: [peer: string];
   nodes_reconnected: [node: string, peer: string];
+  /** Has the queue if the peer hosts it, and was on the other side of a partition. */
+  peer_reached: [node: string, peer: string, queue: QueueWithType | null];
   data_arrived: [from: string, to: string];
 
   // Faults.
@@ -31,6 +33,7 @@ export interface EndingSubjects {
   node_thawed: [node: string];
   node_resumed: [node: string];
   node_booted: [node: string];
+  table_source_started: [peer: string, node: string];
   node_paused: [node: string];
   autoheal_restart: [node: string];
   alarm_cleared: [node: string, resource: string];
@@ -47,6 +50,7 @@ export interface EndingSubjects {
   queue_back: [queue: QueueWithType];
   split_brain_ended: [];
   sync_ended: [queue: QueueWithType];
+  sync_drained: [queue: QueueWithType, mirror: string];
   refusals_ended: [queue: QueueWithType];
   consumer_released: [queue: QueueWithType];
   transfer_ended: [queue: QueueWithType];
@@ -85,6 +89,7 @@ export type ClientEndingKind =
   | 'connect_failed'
   | 'client_accepted'
   | 'client_started'
+  | 'client_restarted'
   | 'client_frozen'
   | 'client_gave_up'
   | 'client_thawed'
@@ -107,6 +112,8 @@ export interface WaitEnding {
   readonly rounds?: number;
   /** For `client_frozen` and `obstacle`: what the work had waited for until then. */
   readonly before?: Reason;
+  /** For `net_setup_timeout`: how and when the absence ends for which such attempts are repeated. */
+  readonly series?: { readonly ending: WaitEnding; readonly untilUs: number };
   /** The setting of the timer that ran out, as the record of the wait cites it. */
   readonly settings: readonly SettingCitation[];
   /** When that timer ran. If it is absent, the timer ran for the whole piece. */

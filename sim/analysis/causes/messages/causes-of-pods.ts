@@ -178,19 +178,18 @@ export function findPodCause(history: History, untilUs: number): Cause | null {
       .states.all.find(({ state, fromUs }) => state === 'booting' && fromUs >= downUs);
     return { ...cause, timeUs: boot?.fromUs ?? cause.timeUs };
   }
-  const killed = unreadyPods.find(({ killedBy }) => killedBy.startup > 0);
-  if (killed !== undefined) return causeFor(traits.startup_probe_in_vain, killed);
+  const killed = unreadyPods.find(({ killedUs }) => killedUs.startup !== undefined);
+  if (killed !== undefined)
+    return { ...causeFor(traits.startup_probe_in_vain, killed), timeUs: killed.killedUs.startup! };
   if (homeless !== undefined) {
     const { volume } = homeless;
-    if (volume === null) return causeFor(traits.no_room_for_pod, homeless);
-    return causeFor(
-      volume.isInUse ? traits.volume_in_use : traits.volume_on_machine,
-      homeless,
-      volume.machine,
-    );
+    const ofVolume = volume?.isInUse ? traits.volume_in_use : traits.volume_on_machine;
+    const cause = causeFor(volume === null ? traits.no_room_for_pod : ofVolume, homeless, volume?.machine);
+    return { ...cause, timeUs: homeless.periods.latest!.fromUs };
   }
-  const shot = unreadyPods.find(({ killedBy }) => killedBy.liveness > 0);
-  if (shot !== undefined) return causeFor(traits.liveness_probe_in_vain, shot);
+  const shot = unreadyPods.find(({ killedUs }) => killedUs.liveness !== undefined);
+  if (shot !== undefined)
+    return { ...causeFor(traits.liveness_probe_in_vain, shot), timeUs: shot.killedUs.liveness! };
   const unready = unreadyPods.find(({ name }) => history.node(name).runs);
   if (unready === undefined) return null;
   const alarm = history.alarms.all.find(

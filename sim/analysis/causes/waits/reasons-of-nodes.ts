@@ -121,10 +121,9 @@ export class ReasonsOfNodes {
       (node) => states.get(node) === 'booting' || this.history.node(node).bootFailure !== null,
     );
     if (tried.length > 0) {
-      const statement = this.stateFailedBoot(tried);
-      const isAlone = statement.kind === 'waitsForTables' && tried.length === nodes.length;
-      const away = isAlone ? this.listLaterOutages(latest) : outages;
-      return this.reason(statement, this.behindFailedBoot(tried, away, latest));
+      const awaited = this.listAwaitedPeers(tried).map((peer) => this.history.node(peer).outage!);
+      const away = awaited.length > 0 ? awaited : outages;
+      return this.reason(this.stateFailedBoot(tried), this.behindFailedBoot(tried, away, latest));
     }
     const stopped = outages.map(({ node }) => node);
     if (outages.every(({ how }) => how === 'autoheal'))
@@ -149,25 +148,11 @@ export class ReasonsOfNodes {
     return { timeUs: latest.timeUs, because: cause.because };
   }
 
-  /** The lasting outages of the peers that were still running when this one began. */
-  private listLaterOutages({ node, timeUs }: OutageFact): readonly OutageFact[] {
-    const { nodes } = this.scenario;
-    const cluster = nodes.find(({ name }) => name === node)?.cluster;
-    return nodes
-      .filter((each) => each.cluster === cluster)
-      .flatMap(({ name }) => this.history.node(name).outage ?? [])
-      .filter((outage) => outage.timeUs > timeUs);
-  }
-
-  /** The peers that were still running when the last of these nodes went down, and are down now. */
-  private listLaterPeers(nodes: readonly string[]): readonly string[] {
-    const findStopUs = (node: string): number =>
-      this.history.node(node).states.all.findLast(({ state }) => state === 'running')?.untilUs ?? 0;
-    const lastUs = Math.max(...nodes.map(findStopUs));
-    const cluster = this.scenario.nodes.find(({ name }) => name === nodes[0])?.cluster;
-    return this.scenario.nodes
-      .flatMap((each) => (each.cluster === cluster ? each.name : []))
-      .filter((name) => findStopUs(name) > lastUs && findStopUs(name) !== Infinity);
+  /** The peers that are still away, and for whose Mnesia tables these nodes have waited. */
+  private listAwaitedPeers(nodes: readonly string[]): readonly string[] {
+    const { history } = this;
+    const peers = new Set(nodes.flatMap((node) => history.node(node).awaitedPeers ?? []));
+    return [...peers].filter((peer) => !nodes.includes(peer) && history.node(peer).outage !== null);
   }
 
   /** The reset of the only peer that can have dropped these nodes, if the cluster has not forgotten them; else null. */
@@ -190,7 +175,7 @@ export class ReasonsOfNodes {
     const isOnKhepri = this.scenario.nodes[0]!.config.ignoresPartitions === true;
     const emptied = nodes.find((node) => this.hasLostDisk(node));
     if (!isOnKhepri)
-      return state('waitsForTables', { nodes: named, failure, later: this.listLaterPeers(nodes) });
+      return state('waitsForTables', { nodes: named, failure, peers: this.listAwaitedPeers(nodes) });
     if (forgotten !== undefined)
       return state('forgottenStarts', { node: forgotten, failure, isOnKhepri: true });
     return emptied === undefined

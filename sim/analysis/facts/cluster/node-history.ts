@@ -1,6 +1,7 @@
 /** The history of each node: its states, its outages, and what happened to its disk, its cluster and its boots. */
 import type { Journal } from '../../../kernel/journal.ts';
 import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { tablesAwaited } from '../../../world/records/announcements.ts';
 import * as records from '../../../world/records/cluster.ts';
 import type { ObservedNodeState } from '../../../world/records/observation.ts';
 import { rules, rulesByName } from '../../../catalog/rules/registry.ts';
@@ -27,6 +28,8 @@ const OUTAGES_MAX = 1_000;
 export interface NodeStateSpan extends Span {
   readonly state: ObservedNodeState;
   readonly why: string;
+  /** For a boot that had to wait for Mnesia tables: the peers that it waited for at any time, and at last. */
+  tableWait?: { readonly peers: readonly string[]; readonly lastPeers: readonly string[] };
 }
 
 export interface BootFailure {
@@ -86,6 +89,12 @@ export class NodeHistory {
   /** The node runs, although it may be frozen. */
   get isUp(): boolean {
     return this.runs || this.states.latest?.state === 'frozen';
+  }
+
+  /** The peers for whose Mnesia tables the node has last waited since it ran. Undefined if it has not had to wait. */
+  get awaitedPeers(): readonly string[] | undefined {
+    return this.states.all.findLast(({ state, tableWait }) => state === 'running' || tableWait)?.tableWait
+      ?.lastPeers;
   }
 
   /** The outage in which the node is now; null while it serves. */
@@ -179,6 +188,12 @@ export class NodeHistories {
       if (!hasThawed && now !== 'frozen') history.stops.leave(timeUs);
       for (const outage of history.outages.lasting())
         if (hasThawed ? outage.how === 'frozen' : now === 'running') outage.untilUs = timeUs;
+    });
+    journal.on(tablesAwaited, ({ node, peers }) => {
+      const boot = getNode(node).states.latest;
+      const lastPeers = journal.text(peers).split(' ').filter(Boolean);
+      if (boot?.state !== 'booting') return;
+      boot.tableWait = { peers: [...new Set([...(boot.tableWait?.peers ?? []), ...lastPeers])], lastPeers };
     });
     journal.on(records.bootFailed, ({ timeUs, node, reason }) => {
       const history = getNode(node);

@@ -4,7 +4,7 @@
  */
 import type { Journal } from '../../../kernel/journal.ts';
 import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
-import { partitionsListed } from '../../../world/records/announcements.ts';
+import { autohealStartOverdue, partitionsListed } from '../../../world/records/announcements.ts';
 import * as records from '../../../world/records/cluster.ts';
 import type { FactLog, LostPeer, OutageFact } from './fact.ts';
 import type { LostPeers } from './lost-peers.ts';
@@ -48,6 +48,8 @@ export class PartitionHistory {
   request: { readonly timeUs: number; readonly node: string; readonly leader: string } | null = null;
   /** The pauses that followed the detection of a partial partition, by the number of their record. */
   private readonly partialPauses = new Set<RecordNumber>();
+  /** The restarts in which the loser waited in vain for the winner, by the number of their record. */
+  private readonly overdueRestarts = new Set<RecordNumber>();
   private readonly roundsOfRestarts = new Map<RecordNumber, AutohealRound>();
 
   constructor(
@@ -85,6 +87,10 @@ export class PartitionHistory {
 
   isPartialPause({ number }: OutageFact): boolean {
     return this.partialPauses.has(number);
+  }
+
+  isOverdueRestart({ number }: OutageFact): boolean {
+    return this.overdueRestarts.has(number);
   }
 
   /** The round that restarted a node; undefined for other outages. */
@@ -133,6 +139,10 @@ export class PartitionHistory {
       if (round !== undefined) round.abortRecordNumber = number;
       this.gaveUp = number;
       linkToPartitions(number, [journal.text(node), ...(round?.losers ?? [])]);
+    });
+    journal.on(autohealStartOverdue, ({ node }) => {
+      const restart = nodes.get(journal.text(node)).outages.all.findLast(({ how }) => how === 'autoheal');
+      if (restart !== undefined) this.overdueRestarts.add(restart.number);
     });
     journal.on(records.autohealDenied, ({ number }) => {
       // A request that arrives while the losers restart is refused as a matter of course.

@@ -2,6 +2,7 @@
 import type { Journal } from '../../../kernel/journal.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
+import { podsWithheld } from '../../../world/records/announcements.ts';
 import { waitingForTables } from '../../../world/records/cluster.ts';
 import * as records from '../../../world/records/pods.ts';
 import { type Span, Spans, StateSpans } from './spans.ts';
@@ -23,8 +24,8 @@ export interface PodHistory {
   troubledSinceUs: number | null;
   /** The number of the record behind the pod's latest change of state that had a recorded cause. */
   because: RecordNumber;
-  /** Number of containers that a startup or liveness probe has ended since the pod was last ready. */
-  readonly killedBy: { startup: number; liveness: number };
+  /** When a startup or liveness probe first ended a container since the pod was last ready. */
+  killedUs: { startup?: number; liveness?: number };
   /** The machine with the volume for which the pod waits; null if the pod waits for none. */
   volume: { readonly machine: string; readonly isInUse: boolean } | null;
   /** True if its node has waited for Mnesia tables since the pod was last ready. A restart does not end that. */
@@ -43,7 +44,7 @@ interface PodWait extends Span {
   readonly node: string;
   /** The `because` of the awaited pod when the wait began. */
   readonly because: RecordNumber;
-  /** Another pod did not exist meanwhile. */
+  /** The controller left another pod uncreated meanwhile. */
   withholdsPods: boolean;
   awaitsTables: boolean;
 }
@@ -76,17 +77,15 @@ export class PodHistories {
       if (pod.state === 'waiting') pod.isSurplus = false;
       if (pod.state === 'ready') {
         pod.troubledSinceUs = null;
-        pod.killedBy.startup = 0;
-        pod.killedBy.liveness = 0;
+        pod.killedUs = {};
       } else pod.troubledSinceUs ??= timeUs;
-      this.updateWait();
     });
     journal.on(records.volumeAwaited, ({ timeUs, node, machine, why }) => {
       getPod(node).periods.enter({ state: 'volume', fromUs: timeUs, untilUs: Infinity });
       getPod(node).volume = { machine: journal.text(machine), isInUse: journal.text(why) === 'in use' };
     });
-    journal.on(records.probeFailed, ({ node, probe }) => {
-      getPod(node).killedBy[journal.text(probe) as 'startup' | 'liveness'] += 1;
+    journal.on(records.probeFailed, ({ timeUs, node, probe }) => {
+      getPod(node).killedUs[journal.text(probe) as 'startup' | 'liveness'] ??= timeUs;
     });
     journal.on(records.zonePartitioned, ({ node, zone, because }) => {
       if (this.zonePartitions.length >= ZONE_PARTITIONS_MAX) this.zonePartitions.shift();
@@ -97,9 +96,21 @@ export class PodHistories {
       this.awaited = journal.text(node);
       if (journal.text(until) === 'gone') return;
       const because = this.byName.get(this.awaited)?.because ?? NO_RECORD;
-      const flags = { withholdsPods: false, awaitsTables: false };
+      const awaitsTables = this.byName.get(this.awaited)?.awaitsTables === true;
+      const flags = { withholdsPods: false, awaitsTables };
       this.waits.begin({ node: this.awaited, because, ...flags, fromUs: timeUs, untilUs: Infinity });
-      this.updateWait();
+    });
+    journal.on(podsWithheld, ({ timeUs, pods }) => {
+      if (this.waits.latest?.untilUs === Infinity) this.waits.latest.withholdsPods = true;
+      for (const pod of journal
+        .text(pods)
+        .split(' ')
+        .map((name) => this.get(name))) {
+        // A pod that was scaled down is wanted again, and one that never existed is wanted from now on.
+        pod.isSurplus = false;
+        pod.state = 'gone';
+        pod.troubledSinceUs ??= timeUs;
+      }
     });
     journal.on(records.podsComplete, ({ timeUs }) => {
       this.endWait(timeUs);
@@ -111,17 +122,9 @@ export class PodHistories {
     journal.on(waitingForTables, ({ node }) => {
       const pod = this.byName.get(journal.text(node));
       if (pod !== undefined) pod.awaitsTables = true;
-      this.updateWait();
+      const wait = this.waits.latest;
+      if (wait?.untilUs === Infinity && wait.node === pod?.name) wait.awaitsTables = true;
     });
-  }
-
-  private updateWait(): void {
-    const wait = this.waits.latest;
-    if (wait?.untilUs !== Infinity) return;
-    wait.withholdsPods ||= this.all.some(
-      (pod) => pod.state === 'gone' && !pod.isSurplus && pod.name !== wait.node,
-    );
-    wait.awaitsTables ||= this.byName.get(wait.node)?.awaitsTables === true;
   }
 
   private endWait(timeUs: number): void {
@@ -137,7 +140,7 @@ export class PodHistories {
       isSurplus: false,
       troubledSinceUs: null,
       because: NO_RECORD,
-      killedBy: { startup: 0, liveness: 0 },
+      killedUs: {},
       volume: null,
       awaitsTables: false,
     }));

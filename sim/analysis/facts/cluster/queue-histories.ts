@@ -20,7 +20,12 @@ import type { LostPeers } from './lost-peers.ts';
 import type { NodeHistories } from './node-history.ts';
 import { type OnQueueChange, QueueHistory, type QueueLookup } from './queue-history.ts';
 import { QueueMembers } from './members.ts';
-import { watchDepths, watchRareEvents, watchSynchronisations } from './watch-queue-disruptions.ts';
+import {
+  watchBacklogs,
+  watchDepths,
+  watchRareEvents,
+  watchSynchronisations,
+} from './watch-queue-disruptions.ts';
 import { watchMembers, watchReplicaRoles } from './watch-replicas.ts';
 
 /** Reasons for which a queue ends when nobody uses it anymore. */
@@ -62,6 +67,7 @@ export class QueueHistories implements QueueLookup {
     watchRareEvents(journal, this, log);
     this.watchQueues();
     watchDepths(journal, this);
+    watchBacklogs(journal, this);
   }
 
   get(name: string): QueueHistory {

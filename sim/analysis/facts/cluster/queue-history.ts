@@ -80,6 +80,8 @@ export class QueueHistory {
   held: Span | null = null;
   /** The most messages that the queue has held, ready or unacknowledged. */
   depthMax = 0;
+  /** The long periods in which a leader had messages ready for delivery without a break. */
+  readonly backlogs = new Spans<Span>();
   /** Nodes on which a replica of a classic queue runs. */
   readonly runningOn = new Set<string>();
   /** Nodes with a replica that nobody finds any more: a new mirror took its place, or its record was deleted. */

@@ -36,6 +36,22 @@ export function watchDepths(journal: Journal, queues: QueueLookup): void {
   });
 }
 
+export function watchBacklogs(journal: Journal, queues: QueueLookup): void {
+  const open = new Map<number, Span>();
+  journal.on(records.queueDepth, ({ timeUs, queue, ready }) => {
+    const span = open.get(queue);
+    if (ready > 0 === (span !== undefined)) return;
+    const { backlogs } = queues.get(journal.text(queue));
+    if (span === undefined) {
+      open.set(queue, backlogs.begin({ fromUs: timeUs, untilUs: Infinity }));
+      return;
+    }
+    open.delete(queue);
+    span.untilUs = timeUs;
+    if (timeUs - span.fromUs < HELD_LONG_US) backlogs.remove(span);
+  });
+}
+
 export function watchSynchronisations(journal: Journal, queues: QueueLookup, log: FactLog): void {
   journal.on(records.syncStarted, ({ number, timeUs, queue, node, because }) => {
     const { replicas, synchronisations, refilled } = queues.get(journal.text(queue));

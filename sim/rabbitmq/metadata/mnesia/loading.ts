@@ -67,6 +67,18 @@ export class Loading {
     return this.state === 'loaded';
   }
 
+  /** The absent nodes whose tables may be newer: those that outlived this one, or else any that it has not met. */
+  listAwaited(): readonly string[] {
+    const { peers, directory } = this.mnesia;
+    const absent = this.mnesia
+      .schema()
+      .flatMap(({ name, type }) =>
+        type === 'disc' && name !== this.mnesia.vm.node && !peers.has(name) ? name : [],
+      );
+    const later = absent.filter((node) => !directory.downs.has(node));
+    return later.length > 0 ? later : absent;
+  }
+
   /** Called when every member has been asked once. From now on the tables may be loaded. */
   contacted(): void {
     const { vm, peers } = this.mnesia;

@@ -179,6 +179,11 @@ export class Mnesia extends ErlangProcess<MnesiaMailbox, MnesiaCall> implements 
     return this.loading.isOver;
   }
 
+  /** The peers without which this node cannot load its tables. */
+  listAwaitedPeers(): readonly string[] {
+    return this.loading.listAwaited();
+  }
+
   /** Contacts the other members and loads the tables as soon as the rules allow (CLU-12). */
   start(): void {
     const others = this.members().filter((node) => node !== this.vm.node);

@@ -22,6 +22,7 @@ import { isRabbitRunning, type MonitorPort } from '../../partitions/port.ts';
 import { chooseStrategyFactory } from '../../partitions/strategies.ts';
 import { GLOBAL_NAME_SERVER, type GlobalNameServer } from '../../../world/erlang/global-name-server.ts';
 import type { TaskProcess } from '../../../world/erlang/task-process.ts';
+import { tablesAwaited } from '../../../world/records/announcements.ts';
 import * as records from '../../../world/records/cluster.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
 import type { MetadataStore, OpenStore, PresentStore, StoreOwner } from '../metadata-store.ts';
@@ -221,6 +222,8 @@ export class OpenMnesia implements OpenStore, PresentStore {
       if (!this.vm.isAlive || this.database.isLoaded) return;
       this.vm.markRule(CLU_13);
       simulation.journal.record(records.waitingForTables, { node: this.vm.node, retriesLeft });
+      const peers = this.database.listAwaitedPeers().join(' ');
+      simulation.journal.announce(tablesAwaited, { node: this.vm.node, peers });
     };
     const firstWait = retriesLeft === retryLimit - 1;
     if (firstWait)

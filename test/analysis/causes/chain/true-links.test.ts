@@ -77,7 +77,7 @@ chaos: [${steps}, { at: 20s, rabbitmqctl: stop, on: oak }, { at: 30s, start: elm
   test('names the fault that took its mirror, and the node that a boot waits for', () => {
     const result = stop('{ at: 10s, kill: elm }');
     expect(listFaultTimes(result)).toEqual([10, 20]);
-    expect(findCause(result, 'ends').text).toContain('from oak, which stopped later');
+    expect(findCause(result, 'ends').text).toContain('from oak, which may have newer data');
   });
 
   test('names the fault that took its leader if the mirror starts first', () => {

@@ -270,8 +270,8 @@ test('a consumer that is refused by its only node does not wait for the queue of
 });
 
 test.each([
-  ['cut: [oak, ash], for: 15s', 'till', 'until the link between oak and ash was back'],
-  ['partition: [oak], for: 15s', 'till', 'until the network partition ended'],
+  ['cut: [oak, ash], for: 15s', 'till', 'until the link between oak and ash was restored'],
+  ['partition: [oak], for: 15s', 'till', 'until the network partition healed'],
   ['restart_client: packer, downtime: 15s', 'packer', 'until the planned downtime was over'],
   ['restart_client: packer, grace: 0s, downtime: 15s', 'packer', 'until the process was started again'],
 ])('a wait calls the step { %s } what it is', (step, client, text) => {

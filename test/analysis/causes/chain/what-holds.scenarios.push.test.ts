@@ -332,7 +332,7 @@ test('a shared line agrees with its subjects, and cites the setting of each', ()
 test('the instances of workloads share a line too', () => {
   const { screen } = explain(twoConsumers('count: 2, ', '{ at: 10s, freeze: oak, for: 30s }'));
   expect(screen).toMatch(/Why "\w+" and "\w+" waited 30 s /);
-  expect(screen.match(/until the freeze of oak ended/g)).toHaveLength(1);
+  expect(screen.match(/until oak was unfrozen/g)).toHaveLength(1);
 });
 
 test('"At the end" does not repeat the stuck messages of the headline', () => {

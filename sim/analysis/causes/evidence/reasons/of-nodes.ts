@@ -86,13 +86,19 @@ export const reasonsOfNodes = {
     say: ({ node }) =>
       `${node} came back with an empty disk. The cluster still lists the old member with that name, which must be removed first (forget_cluster_node)`,
   }),
-  /** `later` are the peers that went down after these nodes, and are still down. */
-  waitsForTables: defineReason<{ nodes: NodeNames; failure: string | undefined; later: NodeNames }>({
+  /** `peers` may have newer tables than these nodes, and are still away. */
+  waitsForTables: defineReason<{ nodes: NodeNames; failure: string | undefined; peers: NodeNames }>({
     cites: ['HAZ-54', 'CLU-12'],
-    say: ({ nodes, failure, later }) => {
-      const peers = later.length === 0 ? 'peers that are unavailable' : `${list(later)}, which stopped later`;
-      return describeBootWait(nodes, `Mnesia tables from ${peers}`, failure);
+    say: ({ nodes, failure, peers }) => {
+      const source =
+        peers.length === 0 ? 'peers that are unavailable' : `${list(peers)}, which may have newer data`;
+      return describeBootWait(nodes, `Mnesia tables from ${source}`, failure);
     },
+  }),
+  waitedForTables: defineReason<{ node: string; peer: string }>({
+    cites: ['HAZ-54', 'CLU-12'],
+    say: ({ node, peer }) =>
+      `${node} could not finish booting without ${peer}, whose Mnesia tables might have been newer`,
   }),
 };
 

@@ -49,7 +49,7 @@ export const reasonsOfPeers = {
   }),
   waitedForMetadata: defineReason<{ node: string; peer: string; citation: Citation }>({
     cites: ({ citation }) => citation,
-    say: ({ node, peer }) => `${node} got no response from ${peer}, which held up its changes of metadata`,
+    say: ({ node, peer }) => `${node} got no response from ${peer}, which blocked its metadata changes`,
   }),
   waitedForOtherCluster: defineReason<{ node: string; peer: string }>({
     say: ({ node, peer }) =>
@@ -58,7 +58,7 @@ export const reasonsOfPeers = {
   /** `queue` is null for a change of metadata. */
   slowDisk: defineReason<{ nodes: NodeNames; queue: QueueWithType | null }>({
     say: ({ nodes, queue }, { nameQueue }) =>
-      `${queue === null ? 'A change of metadata' : capitalise(nameQueue(queue.name, queue.type))} waited for an fsync on ${listFew(nodes, 'nodes')}`,
+      `${queue === null ? 'A metadata change' : capitalise(nameQueue(queue.name, queue.type))} waited for an fsync on ${listFew(nodes, 'nodes')}`,
   }),
   linkBlocked: defineReason<{ link: string | null; node: string; destination: string }>({
     cites: ['HAZ-55', 'BRK-45'],
@@ -79,7 +79,7 @@ function describeDependency(
   const name = nameQueue(queue.name, queue.type);
   const subject = queue.client === undefined ? node : `${node}, to which "${queue.client}" was connected,`;
   if (peer === queue.leader)
-    return `${subject} got no response from ${peer}, ${queue.isReplicated ? 'the leader' : 'the only replica'} of ${name}`;
+    return `${subject} got no response from ${peer}, ${queue.isReplicated ? 'the leader of' : 'which hosts'} ${name}`;
   const isAwaited = queue.replicas.includes(peer) && (queue.type === 'classic' || queue.lacksQuorum === true);
   if (!isAwaited)
     return node === queue.leader ? `${node}, which hosts ${name}, got no response from ${peer}` : silence;
@@ -93,5 +93,5 @@ function describeNeededNodes({ nameQueue }: ReasonWords, node: string, queue: Qu
   if (queue.type !== 'classic') return `a quorum of ${name}`;
   if (queue.leader === node || queue.leader === undefined)
     return queue.isReplicated ? `the mirrors of ${name}` : 'a majority of the cluster';
-  return `${queue.isReplicated ? 'the leader' : 'the only replica'} of ${name} on ${queue.leader}`;
+  return `${queue.isReplicated ? 'the leader of ' : ''}${name} on ${queue.leader}`;
 }

@@ -66,7 +66,7 @@ export class ClientObstacles {
     period: Span & Partial<Pick<HeldPeriod, 'wants'>>,
   ): readonly ClientObstacle[] {
     const { history } = this;
-    const waits = this.includeAttempts(workload, this.listWaits(client)).filter(
+    const waits = this.listFittedWaits(client).filter(
       (wait) =>
         measureOverlapUs(wait, period) > 0 &&
         (wait.kind !== 'silence' || wait.untilUs - wait.fromUs >= SHORT_WAIT_US),
@@ -84,6 +84,8 @@ export class ClientObstacles {
       if (alike.length > 1 && this.identifyRefusal(alike[0]!) !== undefined)
         return {
           ...during([{ fromUs, untilUs: alike.at(-1)!.untilUs }], ({ untilUs }) =>
+            // The refusals also end when the client stops, or meets another obstacle.
+            untilUs + SHORT_WAIT_US >= (workload.stopUs ?? Infinity) ||
             waits.some((next) => next.fromUs >= untilUs && follows(next.fromUs, untilUs))
               ? undefined
               : createClientEnding('client_accepted', client),
@@ -115,24 +117,32 @@ export class ClientObstacles {
     });
   }
 
-  /**
-   * Moves the start of each wait for a server back to the start of the failed attempt. The client only records the wait
-   * when the attempt fails, and a proxy's retries can make that take long.
-   */
-  private includeAttempts({ name }: Workload, waits: readonly RecordedWait[]): readonly RecordedWait[] {
-    const connections = this.history.client(name).connections.all;
-    return waits.map((wait, index) => {
-      const before = waits[index - 1];
-      if (wait.kind !== 'server' || before?.kind !== 'reconnect') return wait;
-      const wasConnected = connections.some(
-        ({ fromUs }) => fromUs >= before.untilUs && fromUs <= wait.fromUs,
-      );
-      // The wait is left alone if the node recorded why it held the attempt, because that record says more.
-      const wasHeld = waits.some(
-        ({ kind, fromUs }) => PROTOCOL_WAITS.has(kind) && fromUs >= before.untilUs && fromUs < wait.fromUs,
-      );
-      return wasConnected || wasHeld ? wait : { ...wait, fromUs: Math.min(wait.fromUs, before.untilUs) };
+  /** Fits the client's waits to the attempts and restarts that it has recorded. */
+  private listFittedWaits(client: string): readonly RecordedWait[] {
+    const waits = this.listWaits(client);
+    const restarts = waits.filter(({ kind }) => kind === 'process_restart');
+    return waits.map((wait) => {
+      if (wait.kind === 'server') return this.includeAttempt(client, wait, waits);
+      if (wait.kind !== 'silence') return wait;
+      // The socket of a process that was restarted can stay open for a while, but nobody waits on it.
+      const restart = restarts.find(({ fromUs }) => fromUs >= wait.fromUs && fromUs < wait.untilUs);
+      if (restart === undefined) return wait;
+      return { ...wait, untilUs: restart.untilUs <= wait.untilUs ? restart.untilUs : restart.fromUs };
     });
+  }
+
+  /**
+   * Begins a wait for a server with the attempt whose failure it records. A proxy accepts the connection at once, so
+   * the client only learns later that the node behind it is frozen or refuses connections.
+   */
+  private includeAttempt(client: string, wait: RecordedWait, waits: readonly RecordedWait[]): RecordedWait {
+    const [attempt] = this.phases.listAttempts(client, { fromUs: wait.fromUs - 1, untilUs: wait.fromUs });
+    if (attempt === undefined) return wait;
+    // The wait is left alone if the node recorded why it held the attempt, because that record says more.
+    const wasHeld = waits.some(
+      ({ kind, fromUs }) => PROTOCOL_WAITS.has(kind) && fromUs >= attempt.fromUs && fromUs < wait.fromUs,
+    );
+    return wasHeld ? wait : { ...wait, fromUs: attempt.fromUs };
   }
 
   /** Refusals with one reason belong together, even if a fault makes the client reconnect in between. */

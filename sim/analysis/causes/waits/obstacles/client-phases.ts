@@ -1,6 +1,6 @@
 /** Divides a client's own waits into phases, and finds what ended each. */
 import { NO_RECORD } from '../../../../kernel/record-values.ts';
-import { connectionLost } from '../../../../world/records/cluster.ts';
+import { connectionLost, exchangeLost } from '../../../../world/records/cluster.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import type { MeasuredWait } from '../../../facts/cluster/measured-waits.ts';
 import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
@@ -9,6 +9,7 @@ import type { Span } from '../../../facts/cluster/spans.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { findWorkloadName } from '../../../result/client-names.ts';
 import { listStepActions, type TracedScenario } from '../../evidence/traced-scenario.ts';
+import { listAncestors } from '../../evidence/trace.ts';
 import { createClientEnding, createEnding, type WaitEnding } from '../../evidence/wait-ending.ts';
 import { citeRecord } from '../../evidence/wait-reason.ts';
 import type { NetworkObstacles } from './network-obstacles.ts';
@@ -42,7 +43,11 @@ export class ClientPhases {
     const lastRound = { fromUs: untilUs - (record.untilUs - record.timeUs), untilUs };
     switch (kind) {
       case 'silence':
-        return network.describeSilenceEnd(wait) ?? this.describeDisconnection(client, on, untilUs);
+        return (
+          network.describeSilenceEnd(wait) ??
+          this.describeLeaving(client, wait) ??
+          this.describeDisconnection(client, on, untilUs)
+        );
       case 'reconnect':
       case 'reopen':
         return { ...createClientEnding('reconnect_delay', client, record.settings), timer: lastRound };
@@ -75,6 +80,17 @@ export class ClientPhases {
       default:
         return this.describeDisconnection(client, '', untilUs);
     }
+  }
+
+  /** Describes how the client itself left a silent connection: it was restarted, or gave up the handshake. */
+  private describeLeaving(client: string, silence: RecordedWait): WaitEnding | undefined {
+    const { untilUs } = silence;
+    const attempt = this.listAttempts(client, silence).find((each) => each.untilUs === untilUs);
+    if (attempt !== undefined) return describeAttempt(client, attempt, []);
+    const wasRestarted = this.history.waits
+      .list('client', client)
+      .some((each) => each.kind === 'process_restart' && [each.fromUs, each.untilUs].includes(untilUs));
+    return wasRestarted ? createClientEnding('client_restarted', client) : undefined;
   }
 
   /**
@@ -151,10 +167,12 @@ export class ClientPhases {
 
   /**
    * What kept the broker refusing a client: the fault that took its queue down, or else the timeout after which the
-   * broker gave up another connection that held the queue.
+   * broker gave up another connection that held the queue. The end of a fault brings back no exchange.
    */
-  listBehindRefusals({ number }: LoggedRecord, period: Span): readonly WaitObstacle[] {
+  listBehindRefusals(refusal: LoggedRecord, period: Span): readonly WaitObstacle[] {
     const { history, network } = this;
+    const { number } = refusal;
+    if (listAncestors([refusal]).some(({ type }) => type === exchangeLost)) return [];
     const gone = history.behind(number, 'queue_gone');
     return gone === null
       ? network.listTimeouts(number, period).map((silence) => network.toTimeoutPhase(silence))
@@ -185,7 +203,7 @@ export class ClientPhases {
     ];
   }
 
-  private listAttempts(client: string, period: Span): readonly MeasuredWait[] {
+  listAttempts(client: string, period: Span): readonly MeasuredWait[] {
     return this.history.measuredWaits
       .list({ client: CLIENT_HOST_PREFIX + client }, period)
       .filter(({ kind }) => kind === 'connect');

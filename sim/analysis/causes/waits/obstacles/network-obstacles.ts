@@ -9,6 +9,7 @@ import { separates } from '../../../facts/cluster/separations.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
+import type { QueueWithType } from '../../evidence/queue-with-type.ts';
 import { listStepActions, type TracedScenario } from '../../evidence/traced-scenario.ts';
 import { createClientEnding, createEnding, type WaitEnding } from '../../evidence/wait-ending.ts';
 import { citeRecord } from '../../evidence/wait-reason.ts';
@@ -105,9 +106,9 @@ export class NetworkObstacles {
 
   /**
    * An absence as an obstacle. Work that `endsWithTimeout`, such as a call, fails when the peer is declared down. Other
-   * work, such as a commit, goes on waiting.
+   * work, such as a commit, goes on waiting. `hosted` is the queue on the peer that the work needs, if any.
    */
-  toObstacle(absence: PeerAbsence, endsWithTimeout: boolean): WaitObstacle {
+  toObstacle(absence: PeerAbsence, endsWithTimeout: boolean, hosted: QueueWithType | null): WaitObstacle {
     const { node, peer, silences, losses } = absence;
     const findTimeout = (timeUs: number): WaitEnding | undefined => {
       const ended = [...silences, ...this.listSilences(peer, node)].filter(
@@ -118,7 +119,16 @@ export class NetworkObstacles {
       const attempt = this.history.measuredWaits
         .list({ host: node }, { fromUs: timeUs - SHORT_WAIT_US, untilUs: timeUs })
         .find(({ kind, on, untilUs }) => kind === 'connect' && on[0] === peer && follows(timeUs, untilUs));
-      return attempt && { ...createEnding('net_setup_timeout', [node, peer]), timer: attempt };
+      if (attempt === undefined) return undefined;
+      const isCut = this.listPartitions(node, peer).spans.some((cut) => measureOverlapUs(cut, attempt) > 0);
+      return {
+        ...createEnding('net_setup_timeout', [node, peer]),
+        timer: attempt,
+        series: {
+          ending: createEnding('peer_reached', [node, peer, isCut ? hosted : null]),
+          untilUs: absence.untilUs,
+        },
+      };
     };
     return {
       spans: [absence],

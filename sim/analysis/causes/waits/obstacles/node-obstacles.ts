@@ -19,8 +19,33 @@ export function listOutagePhases(history: History, node: string, period: Span): 
     .filter(({ state }) => state !== 'running')
     .map((span) => ({
       ...during([span], () => describeStateEnd(history, node, span)),
-      listBehind: () => (span.state === 'down' ? listPodPhases(history, node, false) : []),
+      listBehind: () =>
+        span.state === 'down' ? listPodPhases(history, node, false) : listTableWaits(history, node, span),
     }));
+}
+
+/** The periods in which a booting node waited for a peer with its Mnesia tables to be started (CLU-12). */
+function listTableWaits(history: History, node: string, boot: NodeStateSpan): readonly WaitObstacle[] {
+  return (boot.tableWait?.peers ?? []).flatMap((peer) => {
+    const { states, outages } = history.node(peer);
+    const [outage] = outages.at(boot.fromUs);
+    const start = states.all.find(({ state, fromUs }) => state === 'booting' && fromUs > boot.fromUs);
+    const untilUs = start?.fromUs ?? Infinity;
+    // A boot that succeeded without this peer has got its tables from another one.
+    const wasNeeded = untilUs <= boot.untilUs || history.node(node).at(boot.untilUs) !== 'running';
+    if (outage === undefined || !wasNeeded) return [];
+    const ownOutages = history.node(node).outages.at(boot.fromUs);
+    return {
+      ...during([{ fromUs: boot.fromUs, untilUs }], () => createEnding('table_source_started', [peer, node])),
+      explain: () =>
+        createReason(
+          history,
+          state('waitedForTables', { node, peer }),
+          { timeUs: boot.fromUs, number: outage.number },
+          ownOutages.map(({ number }) => number),
+        ),
+    };
+  });
 }
 
 /** The periods in which none of these nodes ran. */

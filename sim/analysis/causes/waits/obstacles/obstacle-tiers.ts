@@ -102,10 +102,13 @@ export class ObstacleTiers {
         ...this.listForReceiver(client, period),
         () => this.replicas.listHeldDeliveries(period.queue, period),
         () => listDelayObstacles(this.history, this.replicas, period),
-        () =>
-          listBeforeDelay(period, this.paths.findDelayUs(period.queue, this.history.delays), (earlier) =>
-            this.listUpstream(earlier),
+        () => [
+          limitTo(this.listWithoutBacklog(period), () =>
+            listBeforeDelay(period, this.paths.findDelayUs(period.queue, this.history.delays), (earlier) =>
+              this.listUpstream(earlier),
+            ),
           ),
+        ],
         // Its own waits come again, now in full: competing consumers may only have been idle because this one held the
         // messages, or was the active consumer.
         () => this.clients.list(client.workload, client.name, period),
@@ -114,6 +117,14 @@ export class ObstacleTiers {
     const senderTiers = this.listForSender(client, period);
     if (wants === 'reply') return [...senderTiers, () => this.listForServers(period)];
     return wants === 'episode' ? [...senderTiers, slowLinks] : senderTiers;
+  }
+
+  /** A consumer does not wait for new messages while its queue still has those that were ready when the wait began. */
+  private listWithoutBacklog({ queue, fromUs }: HeldPeriod): readonly Span[] {
+    const { backlogs, type } = this.history.queue(queue);
+    const always = [{ fromUs: -Infinity, untilUs: Infinity }];
+    // A stream keeps the messages that its readers have had.
+    return type === 'stream' ? always : subtractSpans(always, backlogs.at(fromUs - SHORT_WAIT_US));
   }
 
   /** The tiers for a shovel or federation link. The queue of the period is its source or its destination. */

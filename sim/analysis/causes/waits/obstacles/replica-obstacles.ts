@@ -227,8 +227,15 @@ export class ReplicaObstacles {
     context: AbsenceContext,
     endsWithTimeout: boolean,
   ): WaitObstacle {
+    const { claimants } = this.history.queue(context.queue).replicas;
+    const isHost =
+      !context.isOfMetadata && claimants.at(absence.fromUs).some(({ node }) => node === absence.peer);
     return {
-      ...this.network.toObstacle(absence, endsWithTimeout),
+      ...this.network.toObstacle(
+        absence,
+        endsWithTimeout,
+        isHost ? this.queues.identify(context.queue) : null,
+      ),
       explain: (period) => this.reasons.explain(absence, context, period),
     };
   }
@@ -263,7 +270,14 @@ export class ReplicaObstacles {
     ];
     if (kind === 'call') return [limitTo([wait], (period) => this.listForCall(wait, context, period))];
     if (kind === 'busy_port')
-      return [limitTo([wait], (period) => this.listForPeer(host, on[0]!, context, period, true))];
+      return [
+        // A synchronisation fills the buffer to its mirror, which suspends the leader until enough of it has gone.
+        {
+          ...during([wait], () => createEnding('sync_drained', [this.queues.identify(queue), on[0]!])),
+          listBehind: () => this.queues.listSynchronisations(queue),
+        },
+        limitTo([wait], (period) => this.listForPeer(host, on[0]!, context, period, true)),
+      ];
     if (kind === 'commit') return [limitTo([wait], listMembers)];
     return kind === 'votes' ? [{ ...this.toElectionPhase(wait)!, listBehind: listMembers }] : [];
   }
