@@ -44,6 +44,11 @@ const TASKS = {
     usage: 'SEED COUNT [--results FILE] [--only systems|incidents]',
     purpose: 'Apply the patch for drawn scenarios that fail their check, and check them again.',
   },
+  'answer-time': {
+    entry: 'answer-time/main.ts',
+    usage: 'SEED PREVIOUS',
+    purpose: 'Time the whole answers of drawn systems and incidents, beside an earlier release.',
+  },
   cures: {
     entry: 'cures/main.ts',
     usage: 'missed|claimed|rates [FILE...] [--draw SEED [--count N]] [--results FILE]',

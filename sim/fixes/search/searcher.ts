@@ -24,6 +24,7 @@ import { listOpenProblems } from './problems.ts';
 import { measureSize, measureTotals, NO_PROBLEMS } from './sizes.ts';
 import { vetoes } from './vetoes.ts';
 import type { RefusedFix } from '../safety/objections.ts';
+import { mayEndPartitioned } from './signs.ts';
 
 interface SearcherOptions {
   readonly meetsFailovers?: boolean;
@@ -100,7 +101,11 @@ export class FixSearcher {
     if (each.judge !== undefined) return each.judge(trial);
     const sizes = measureTotals(trial.run.result, (each.baseline ?? this.trials.baseline).run.result);
     const isLuck = kind !== 'partitioned' && hasLostRace(trial.run);
-    if (each === this.own) return isLuck ? { ...sizes, partitioned: 0 } : sizes;
+    if (each === this.own)
+      return {
+        ...sizes,
+        partitioned: isLuck ? 0 : Math.max(sizes.partitioned, Number(ignoresSplitBrain(trial))),
+      };
     if (isLuck) return { ...NO_PROBLEMS, lost: trial.run.result.scorecard.lost };
     if (trial.variation.length === 0) return sizes;
     // A growing backlog is ignored in variations, or a fix would be blamed for letting more traffic in.
@@ -179,4 +184,10 @@ export class FixSearcher {
     if (objection !== null) this.refused.push({ edits, objection });
     return objection === null;
   }
+}
+
+/** Such a run counts as partitioned even if a later step has joined the sides, because the next one may not. */
+function ignoresSplitBrain({ scenario, run }: Trial): boolean {
+  const hasSplitBrain = run.result.diagnosis.split_brains !== undefined;
+  return hasSplitBrain && scenario.partitionHandling.kind === 'ignore' && mayEndPartitioned(scenario);
 }

@@ -65,7 +65,8 @@ export function readSigns(
     split_brain:
       is('lost', 'partitioned') &&
       scenario.chaos.some(maySplit) &&
-      (result.scorecard.ends.includes('partitioned') || result.at_stake !== undefined),
+      (result.scorecard.ends.includes('partitioned') ||
+        (result.at_stake ?? result.diagnosis.split_brains) !== undefined),
     queue_failed:
       isFailover &&
       !(kind === 'not_recovered' && onlyFailsToConnect(result)) &&

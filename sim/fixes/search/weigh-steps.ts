@@ -7,7 +7,7 @@ import { type Steps, joinSteps } from '../trials/trials.ts';
 import { type FixStep, type RunDemand, type StepNeed, listMoves } from './choose-steps.ts';
 import { isRelief, isWorseRun, spoilsFix } from './compare.ts';
 import type { FixCase } from './fix-case.ts';
-import { CHECK_LIMITS, type ProblemLimit } from './goals.ts';
+import { CHECK_LIMITS, isFailure, type ProblemLimit } from './goals.ts';
 import type { FixSearcher } from './searcher.ts';
 import { measureSize } from './sizes.ts';
 import { chooseStrategy } from './strategies.ts';
@@ -162,6 +162,16 @@ function* findGainingCase(
   const [without, whole] = [listMoves(omit(steps, step)), listMoves(steps)];
   const { kind, each: needy, checked } = step.need!;
   const limit = (checked ? CHECK_LIMITS : limits).find((one) => one.kind === kind);
+  // A step that only serves a limit in `expect` goes once the limit holds without it, although it may still gain.
+  if (limit?.isExpected && !isFailure(limit) && !checked) {
+    for (const each of new Set([needy, ...cases]))
+      if (
+        (yield* searcher.isLeft(without, limit, each)) &&
+        (yield* searcher.gains(without, whole, limit, each))
+      )
+        return each;
+    return (yield* searcher.isSafe(without)) ? undefined : needy;
+  }
   // The step is kept if it is against a partitioned ending, which a race decides, or if its total shrinks. The
   // problems compared below do not cover messages at risk or a full node.
   if (

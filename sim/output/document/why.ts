@@ -122,5 +122,8 @@ export function describeWorseProblems(
   const items = flatten(blocks.map(describeBriefly)).map((block) =>
     block.kind === 'item' ? { ...block, problems: [] } : block,
   );
-  return { ...topic(`Worse after ${fault}`, items, rerun), tone: 'unsure' };
+  return {
+    ...topic(`Worse after ${fault}${isLight ? ', in light traffic' : ''}`, items, rerun),
+    tone: 'unsure',
+  };
 }
