@@ -141,9 +141,9 @@ export class Workspace {
 function maskWallTimes(text: string): string {
   return text
     .replaceAll(/recovered in .*/g, 'recovered')
-    .replaceAll(/ {2,}(?:\d+ min )?[\d.]+ (?:ms|s|min)$/gm, '')
+    .replaceAll(/ {2,}[\d.]+ (?:ms|s|min)$/gm, '')
     .replaceAll(/\s+/g, ' ')
-    .replaceAll(/took (?:\d+ min )?[\d.]+ (?:ms|s|min)/g, '');
+    .replaceAll(/took [\d.]+ (?:ms|s|min)/g, '');
 }
 
 /** What `npm start` runs, with the workspace's program in place of the built one. */

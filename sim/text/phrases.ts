@@ -44,15 +44,19 @@ export function formatTenths(us: number): string {
   return (Math.round(us / 100_000) / 10).toFixed(1);
 }
 
-/** A rounded duration: `12 ms`, `0.3 s`, `41 s`, `2 min 30 s`, `10 min`, `6 h 40 min`. */
+/** Shorter durations are always in seconds, so that a wait reads the same in a sentence, a lane and a table. */
+const IN_SECONDS_BELOW = 600;
+
+/** A rounded duration: `12 ms`, `0.3 s`, `41 s`, `150 s`, `10 min`, `6 h 40 min`. */
 export function formatSeconds(seconds: number): string {
   if (seconds >= 0.0005 && seconds < 0.0995) return `${Math.round(seconds * 1_000)} ms`;
   if (seconds < 9.95) return `${Number(seconds.toFixed(1))} s`;
   const whole = Math.round(seconds);
-  if (whole < 120) return `${whole} s`;
-  if (whole < 600) return formatInTwoUnits(whole, 'min', 's');
+  if (whole < IN_SECONDS_BELOW) return `${whole} s`;
   const minutes = Math.round(seconds / 60);
-  return minutes < 60 ? `${minutes} min` : formatInTwoUnits(minutes, 'h', 'min');
+  if (minutes < 60) return `${minutes} min`;
+  const hours = `${formatNumber(Math.floor(minutes / 60))} h`;
+  return minutes % 60 === 0 ? hours : `${hours} ${minutes % 60} min`;
 }
 
 /** A duration for a table, whose cells have to compare at a glance: `0.012 s`, `41 s`, `600 s`. */
@@ -65,12 +69,7 @@ export type LengthFormat = (seconds: number) => string;
 
 /** The format for the waits in the lanes of one run: seconds for all, if any is that short. */
 export function chooseLengthFormat(all: readonly number[]): LengthFormat {
-  return all.some((seconds) => Math.round(seconds) < 120) ? formatInSeconds : formatSeconds;
-}
-
-function formatInTwoUnits(amount: number, largeUnit: string, smallUnit: string): string {
-  const large = `${formatNumber(Math.floor(amount / 60))} ${largeUnit}`;
-  return amount % 60 === 0 ? large : `${large} ${amount % 60} ${smallUnit}`;
+  return all.some((seconds) => Math.round(seconds) < IN_SECONDS_BELOW) ? formatInSeconds : formatSeconds;
 }
 
 /** A moment on the clock of the run, to the nearest second: `0:30`, `10:00`, `1:02:05`. */

@@ -236,7 +236,7 @@ function remarkOnSeeds(report: CaseReport): string {
   return parts.join(', ');
 }
 
-/** `11 variations (partition of 7.5 s to 4 min)`. */
+/** `11 variations (partition of 7.5 s to 240 s)`. */
 function describeVariedRuns(varied: readonly VariedRunReport[]): string {
   const faults = varied.flatMap(({ fault }) => fault ?? []).toSorted((a, b) => a.seconds - b.seconds);
   const lengths = [

@@ -63,7 +63,7 @@ export const endingNames: Readonly<Record<BadEnding, string>> = {
 
 const MARKS: Partial<Record<ScorecardColumn, AnswerCell['mark']>> = { lost: 'lost', duplicates: 'twice' };
 
-/** `1,214`, `2 min 2 s`, `partitioned in 5`. The value of `ends` is the number of runs that end badly. */
+/** `1,214`, `122 s`, `partitioned in 5`. The value of `ends` is the number of runs that end badly. */
 export function formatScorecardCell(
   runs: readonly AnyScorecard[],
   column: ScorecardColumn,

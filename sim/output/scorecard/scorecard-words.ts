@@ -40,7 +40,7 @@ export function summariseScorecards(runs: readonly Scorecard[]): string {
     .join(', ');
 }
 
-/** `lost 1,214 → 0; outage 2 min 2 s → 11 s`. What a change leaves is listed like what it removes. */
+/** `lost 1,214 → 0; outage 122 s → 11 s`. What a change leaves is listed like what it removes. */
 export function contrastScorecards(
   before: readonly Scorecard[],
   after: readonly Scorecard[],

@@ -10,7 +10,7 @@ export function formatLaneWait({ from, until, end }: LaneWait, formatLength = fo
   return end === 'never' ? 'no end' : `${end === 'cut_short' ? '≥ ' : ''}${formatLength(until - from)}`;
 }
 
-/** `waited 73 s`, `blocked 2 min` or `still waiting`. */
+/** `waited 73 s`, `blocked 12 min` or `still waiting`. */
 export function describeLaneWait(wait: LaneWait, formatLength = formatSeconds): string {
   if (wait.end === 'never') return wait.is_blocked ? 'still blocked' : 'still waiting';
   return `${wait.is_blocked ? 'blocked' : 'waited'} ${formatLaneWait(wait, formatLength)}`;

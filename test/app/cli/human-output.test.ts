@@ -339,8 +339,8 @@ describe('the progress line', () => {
 
   test('the progress line appears after a second, and is removed before the verdict', async () => {
     const { err, out } = await perform(['run', quiet], { ...slowly(400), errIsTerminal: true });
-    expect(err).toContain('quiet-cluster, seed 1, 5 min simulated');
-    expect(err).not.toContain(' 2 min simulated');
+    expect(err).toContain('quiet-cluster, seed 1, 300 s simulated');
+    expect(err).not.toContain(' 120 s simulated');
     expect(err.endsWith('\r\u001b[2K')).toBe(true);
     expect(out).toContain('NO MESSAGES');
   });

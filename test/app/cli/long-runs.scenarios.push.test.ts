@@ -121,7 +121,7 @@ test.each([
   };
   const file = publishing('rate: 1/s, stop: 9m', 'settle: 1m');
   const { err } = await perform(['run', file, ...flags], { runner, errIsTerminal: true, nowMs: () => nowMs });
-  expect(err.split('\r\u001b[2K')).toContain(`long, seed 1, 2 min of 10 min simulated, ${end}`);
+  expect(err.split('\r\u001b[2K')).toContain(`long, seed 1, 120 s of 10 min simulated, ${end}`);
 });
 
 test('a slow start, in which all clients connect, does not set the pace', () => {

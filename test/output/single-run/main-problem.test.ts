@@ -55,10 +55,10 @@ test('a consumer for which messages wait comes first, with their number', () => 
 test('a backlog has its rates and its longest wait', () => {
   const { answer, headline, falsify } = run(SINGLE, 'confirms: true', 'processing_time: 2s');
   expect(answer.label).toBe('Backlog');
-  expect(headline).toMatch(/4\/s published, 0\.5\/s processed.* 4 min/);
+  expect(headline).toMatch(/4\/s published, 0\.5\/s processed.* 2\d\d s/);
   expect(falsify(/4\/s/, '5/s')).toEqual(['wrong rate: published']);
   expect(falsify(/0\.5\/s/, '1/s')).toEqual(['wrong rate: processed']);
-  expect(falsify(/4 min/, '3 min')).toEqual(['wrong duration: age']);
+  expect(falsify(/2\d\d s/, '150 s')).toEqual(['wrong duration: age']);
 });
 
 test.each([

@@ -224,7 +224,7 @@ test.each([
     'dropped',
     'starts dropping its oldest messages after 10 min: about 100,000 messages',
   ],
-  ['x-max-length: 3000, x-overflow: reject-publish', 'rejected', 'starts rejecting publishes after 5 min'],
+  ['x-max-length: 3000, x-overflow: reject-publish', 'rejected', 'starts rejecting publishes after 300 s'],
   ['x-message-ttl: 600000, x-dead-letter-exchange: amq.fanout', 'dropped', 'starts dropping'],
   [
     'x-message-ttl: 600000, x-dead-letter-exchange: "", x-dead-letter-routing-key: late',

@@ -134,7 +134,7 @@ function drawFootnotes(tree: ServiceTree, columns: number): readonly Inline[] {
   });
 }
 
-/** Breaks before the last figure, such as `2 min 31 s`, where that is enough. */
+/** Breaks before the last figure, such as `1 h 31 min`, where that is enough. */
 function wrapRemark(span: TextSpan, columns: number): readonly (readonly TextSpan[])[] {
   const parts = span.text
     .split(/(?<=\p{L}{4}) (?=[≥\d])/u)

@@ -73,7 +73,7 @@ test('with two of three nodes down, the hypothesis has the lost quorum and its d
   const { hasLostQuorum, sentence } = analyse([...boot(0), ...down(100, 'elm2'), ...down(120, 'elm3'), back]);
   expect(hasLostQuorum).toBe(true);
   expect(sentence).toMatchInlineSnapshot(
-    `"The cluster had no quorum for 5 min: 2 of its 3 nodes were down, leaving no majority. elm2 and elm3 went down, and only elm2 came back."`,
+    `"The cluster had no quorum for 300 s: 2 of its 3 nodes were down, leaving no majority. elm2 and elm3 went down, and only elm2 came back."`,
   );
 });
 
