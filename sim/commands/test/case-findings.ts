@@ -1,5 +1,6 @@
 /** The findings of one case, each at its place in the file. A failure is kept once for all its seeds. */
-import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
+import { type CheckedExpectation, listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
+import { isKnownGap } from '../../scenario/results.ts';
 import type { Failure } from '../../analysis/result/result.ts';
 import type { ExpectationPlaces } from '../../scenario/queries/expectation-place.ts';
 import type { SurvivalCheck } from '../survival/index.ts';
@@ -9,16 +10,20 @@ import { describeVariation, type VariedRun } from '../run/index.ts';
 /** A seed of the scenario as it is written, a variation, an added fault, or null for the whole set of seeds. */
 type FindingRun = number | VariedRun | { readonly seed: number; readonly fault: string } | null;
 
+type FailedCheck = Pick<CheckedExpectation, 'path' | 'impliedBy' | 'column' | 'service'>;
+
 export class CaseFindings {
   private readonly findings = new Map<string, TestFinding>();
+  /** The first of the heaviest failures. The summary explains its run. */
+  private lead: { readonly id: string; readonly weight: number } | undefined;
 
   constructor(
     private readonly getPlaces: () => ExpectationPlaces,
     private readonly replay: (seed: number, fault?: string) => string,
   ) {}
 
-  /** In the order of the file, together with the failures of `survives`. */
-  list(gridFailures: ReturnType<SurvivalCheck['listFailures']> = []): TestFinding[] {
+  /** In the order of the file, with the failures of `survives`. Unless a cell is explained, the lead comes first. */
+  list(gridFailures: ReturnType<SurvivalCheck['listFailures']> = [], explainsCell = false): TestFinding[] {
     const ofGrid = gridFailures.map(({ run, sentence, subject, workload, ...failure }): TestFinding => ({
       kind: 'expectation',
       line: failure.line,
@@ -33,19 +38,21 @@ export class CaseFindings {
       seeds: 1,
       replay: run && this.replay(run.seed, run.fault),
     }));
-    return [...this.findings.values(), ...ofGrid].toSorted(compareByPlace);
+    const lead = explainsCell ? undefined : this.findings.get(this.lead?.id ?? '');
+    return [...this.findings.values(), ...ofGrid].toSorted(
+      (a, b) => Number(b === lead) - Number(a === lead) || compareByPlace(a, b),
+    );
   }
 
   addDefect(error: unknown, run: FindingRun): void {
     this.add('defect', { line: 1, column: 1, message: formatDefectMessage(error) }, run);
   }
 
-  /** `check` is absent for a failure that is no expectation, such as a step that never started. */
-  addFailure(
-    failure: Failure,
-    check: Pick<CheckedExpectation, 'path' | 'impliedBy'> | undefined,
-    run: FindingRun,
-  ): void {
+  /**
+   * `check` is absent for a failure that is no expectation, such as a step that never started. Returns true if the
+   * failure takes the lead, so that its run is now the one to explain.
+   */
+  addFailure(failure: Failure, check: FailedCheck | undefined, run: FindingRun): boolean {
     const { line, expected, gap } = failure;
     const isVaried = typeof run === 'object' && run !== null && 'variation' in run;
     const message = formatFailureMessage(failure, isVaried ? ` ${describeVariation(run.variation)}` : '');
@@ -53,16 +60,26 @@ export class CaseFindings {
     // Unless a gap points at a step or a client, no line of the file shows what is checked by default.
     const isUnwritten = check?.impliedBy === 'default' && (gap === undefined || gap === 'no_version');
     const place = { line, column, ...(isUnwritten && { excerpt: '' }) };
-    this.add('expectation', { ...place, message, ...(gap && { gap }) }, run, expected);
+    const weight = weighFailure(failure, check);
+    // A check that one seed leaves open and another fails is two findings.
+    const id = this.add(
+      'expectation',
+      { ...place, message, ...(gap && { gap }) },
+      run,
+      `${weight} ${expected}`,
+    );
+    if (run === null || weight <= (this.lead?.weight ?? -1)) return false;
+    this.lead = { id, weight };
+    return true;
   }
 
-  /** `key` is the same in all seeds that show this finding, even if they observed different values. */
+  /** `key` is the same in all seeds that show this finding, even if they observed other values. Returns its ID. */
   add(
     kind: TestFinding['kind'],
     found: Pick<TestFinding, 'line' | 'column' | 'message' | 'gap'> & { readonly excerpt?: string },
     run: FindingRun,
     key = found.message,
-  ): void {
+  ): string {
     const { line, column, message, gap, excerpt = this.getPlaces().getText(line) } = found;
     const finding = {
       kind,
@@ -83,7 +100,19 @@ export class CaseFindings {
       addFinding(this.findings, id, { ...finding, replay: this.replay(run.seed, run.fault) });
     // A variation adds nothing to what an earlier run has shown.
     else if (!this.findings.has(id)) this.findings.set(id, { ...finding, replay: run.replay });
+    return id;
   }
+}
+
+/**
+ * What the user wrote outweighs a default check, and among either a loss comes first. A run that a limit stopped, or
+ * that a gap of the model leaves open, says least.
+ */
+function weighFailure({ gap, limit }: Failure, check: FailedCheck | undefined): number {
+  if (isKnownGap(gap)) return 0;
+  if (limit !== undefined) return 1;
+  if (check === undefined || gap !== undefined) return 2;
+  return (check.impliedBy === undefined ? 4 : 2) + Number(listCheckedColumns(check).includes('lost'));
 }
 
 /** `condition` says how an added run differs from the scenario. */

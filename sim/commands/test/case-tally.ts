@@ -295,6 +295,7 @@ export class CaseTally {
         survival?.listFailures(
           shown ? shown.failure.cause : failed?.run && findLeadCause(failed.run.result.answer),
         ),
+        ofCell !== null,
       ),
       story: summary,
       ...(this.worst === 'failed' && risks.length > 0 && { leading_risks: risks }),
@@ -423,15 +424,15 @@ export class CaseTally {
       if (allowedGaps.includes(kind)) this.acceptedGaps.add(sentence);
 
     if (verdict === 'passed') return;
-    this.keepFirstFailure(run, this.planned.plan.scenario);
     this.worsen(getCheckVerdict(result));
     // A run that a limit stopped may have ended before its expectations could hold. So only the limit is reported.
     const keyed = listKeyedFailures(result);
     const failures = verdict === 'unknown' ? keyed.filter(({ limit }) => limit !== undefined) : keyed;
-    for (const { key, ...failure } of omitRepetitions(failures)) {
+    const leads = omitRepetitions(failures).map(({ key, ...failure }) => {
       const check = judgement.checked.find((each) => each.line === failure.line && each.key === key);
-      this.findings.addFailure(failure, check, seed);
-    }
+      return this.findings.addFailure(failure, check, seed);
+    });
+    if (this.failed === null || leads.includes(true)) this.keepFailure(run, this.planned.plan.scenario);
   }
 
   private assessSetup(run: ScenarioRun): void {
@@ -474,17 +475,16 @@ export class CaseTally {
     if (result.verdict !== 'unknown')
       this.ofFile.checkedRuns.push(summariseChecks({ ...result, failures: ofChecks.failures }, judgement));
     if (broken.length === 0) return;
-    this.keepFirstFailure(run, varied.scenario);
     this.worsen(isLeftOpen(broken) ? 'unknown' : 'failed');
     const stated = omitRepetitions(listKeyedFailures(ofChecks)).map(({ key }) => key);
-    for (const check of broken.filter(({ key }) => stated.includes(key)))
-      this.findings.addFailure(check, check, varied);
+    const leads = broken
+      .filter(({ key }) => stated.includes(key))
+      .map((check) => this.findings.addFailure(check, check, varied));
+    if (this.failed === null || leads.includes(true)) this.keepFailure(run, varied.scenario);
   }
 
-  private keepFirstFailure(run: ScenarioRun, scenario: Scenario): void {
-    // A run that has failed says more than one that is only inconclusive.
-    const isOpen = (each: ScenarioRun): boolean => isLeftOpen(each.judgement.failures);
-    if (this.failed !== null && (isOpen(run) || !isOpen(this.failed.run))) return;
+  /** Makes this the run that the summary explains, and that the search for a fix starts from. */
+  private keepFailure(run: ScenarioRun, scenario: Scenario): void {
     this.summary = summariseRun(run);
     this.failed = { run: dropReport(run), scenario };
   }

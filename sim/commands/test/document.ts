@@ -158,10 +158,19 @@ function describeFindings(file: string, report: CaseReport, own: readonly TestFi
   return [{ kind: 'problems', problems }, countRest(own.length - FINDINGS_MAX)];
 }
 
-/** The edit, the problem and its cause, what failed, the line that would accept it, the fix, and the command. */
+/**
+ * The edit, the failed expectation, the problem of its run and the cause, what else failed, the line that would accept
+ * it, the fix, and the command.
+ */
 function describeFailure(file: string, report: CaseReport, isAlone: boolean, bugNotice: string): Blocks {
   const { story: summary, status, comparison } = report;
-  const findings = listFurtherFindings(report);
+  const all = listFurtherFindings(report);
+  // The title names the explained cell of a grid, and its findings stay together.
+  const leading = all.slice(
+    0,
+    summary === null || summary.fault !== undefined || hasOnlyGaps(report) ? 0 : 1,
+  );
+  const findings = all.slice(leading.length);
   const isRegression = describeVerdict(report)?.verdict === 'worse';
   const isStated =
     summary?.fault !== undefined ||
@@ -172,6 +181,7 @@ function describeFailure(file: string, report: CaseReport, isAlone: boolean, bug
     { title: [label, ` ${nameCase(file, report)}${cell}`] },
     describeOpening(report),
     describeBaseline(report),
+    leading.length > 0 && describeFindings(file, report, leading),
     summary && keepInDetails(hasOnlyGaps(report), describeProblem(summary, { omitsHeadline: isStated })),
     describeAssumed(report),
     only(

@@ -12,7 +12,7 @@ import {
 } from '../../output/document/blocks.ts';
 import { announceRisks, abridgeRisks, formatFaultId } from '../survival/index.ts';
 import type { BaselineEntry } from './baseline-file.ts';
-import { type CaseReport, listAddedRuns, type TestFinding } from './report.ts';
+import type { CaseReport, TestFinding } from './report.ts';
 import { formatChangedSetting, listChangedSettings } from './settings.ts';
 
 /** More would push the damage off the first screen. */
@@ -79,21 +79,10 @@ export function listFurtherFindings({
   );
 }
 
-/** A finding of the run that "Why" explains, or else the first. */
+/** The finding of the run that "Why" explains. Unless that is a cell of a grid, it is the first. */
 export function findLeadingFinding(report: CaseReport): TestFinding | undefined {
   const findings = listFurtherFindings(report);
-  return findings.find((finding) => isOfExplainedRun(finding, report)) ?? findings[0];
-}
-
-/** The summary is that of a cell, or else of the first run that failed. Added runs come after the seeds. */
-function isOfExplainedRun({ seed, replay }: TestFinding, report: CaseReport): boolean {
-  const { story: summary, runs } = report;
-  if (summary === null) return false;
-  if (summary.replay !== undefined) return replay === summary.replay;
-  const added = runs.some(({ verdict }) => verdict === 'failed')
-    ? undefined
-    : listAddedRuns(report).find(({ verdict }) => verdict === 'failed');
-  return added === undefined ? seed === summary.seed : replay === added.replay;
+  return findings.find(({ replay }) => replay === report.story?.replay) ?? findings[0];
 }
 
 /** For reporters that have no blocks. */

@@ -9,6 +9,7 @@ import { formatFaultId, planCell } from '../survival/index.ts';
 import { describeVerdict } from './baseline-verdict.ts';
 import type { LoadWords } from './case-tally.ts';
 import { type CaseReport, type RunMetrics, type TestReport, listAddedRuns } from './report.ts';
+import { findLeadingFinding } from './failure-opening.ts';
 import { describeSuite } from './suite-document.ts';
 import type { PlannedCase, PlannedFile } from './test-plan.ts';
 import { rebuildVariation } from './varied-faults.ts';
@@ -77,18 +78,7 @@ export async function renderSuitePage(
   );
 }
 
-type ScoredRun = Pick<CaseReport['runs'][number], 'scorecard'>;
-
-function countLost({ scorecard }: ScoredRun): number {
-  return scorecard?.messages.lost ?? 0;
-}
-
-/** The first run, if none lost anything. */
-function findFirstLoss<Run extends ScoredRun>(runs: readonly Run[]): Run | undefined {
-  return runs.find((run) => countLost(run) > 0) ?? runs[0];
-}
-
-/** The explained cell, a run that did not pass, the worst against the baseline, or else any. A loss comes first. */
+/** The run that the summary explains, the worst against the baseline, or else any. Of these, a loss comes first. */
 function findTellingRun(report: CaseReport, { plan }: PlannedCase, load: LoadWords): TellingRun | null {
   const { runs } = report;
   const fault = report.story === null ? describeVerdict(report)?.cell?.fault : report.story.fault;
@@ -102,17 +92,19 @@ function findTellingRun(report: CaseReport, { plan }: PlannedCase, load: LoadWor
       rerun: cell.replay,
       fault,
     };
-  const bad = findFirstLoss(runs.filter(({ verdict }) => verdict !== 'passed'));
-  const badVariation = findFirstLoss(listAddedRuns(report).filter(({ verdict }) => verdict === 'failed'));
-  if (
-    badVariation !== undefined &&
-    (bad === undefined || (countLost(bad) === 0 && countLost(badVariation) > 0))
-  ) {
-    const scenario = rebuildVariation(plan.scenario, badVariation);
-    return { plan: { ...plan, scenario }, run: badVariation, rerun: badVariation.replay };
-  }
-  const worstSeed = describeVerdict(report)?.seed;
-  const run = bad ?? runs.find(({ seed }) => seed === worstSeed) ?? findFirstLoss(runs);
+  const lead = report.story === null ? undefined : findLeadingFinding(report);
+  const added = lead?.seed === null && listAddedRuns(report).find(({ replay }) => replay === lead.replay);
+  if (added)
+    return {
+      plan: { ...plan, scenario: rebuildVariation(plan.scenario, added) },
+      run: added,
+      rerun: added.replay,
+    };
+  const seed = report.story?.seed ?? describeVerdict(report)?.seed;
+  const run =
+    runs.find((each) => each.seed === seed) ??
+    runs.find(({ scorecard }) => (scorecard?.messages.lost ?? 0) > 0) ??
+    runs[0];
   if (run === undefined) return null;
   const rerun = formatReplayCommand({
     file: plan.file,
