@@ -12,7 +12,7 @@ import { buildPageData } from './page-data.ts';
 import { describePicture } from './picture/picture-of-report.ts';
 import { buildReplay } from './replay/build-replay.ts';
 import { renderInline } from './page/render-html.ts';
-import { renderOtherRuns, OTHER_RUNS_STYLE, CHANGED_RUN } from './risk/other-runs.ts';
+import { renderOtherRuns, OTHER_RUNS_STYLE } from './risk/other-runs.ts';
 import { OVERVIEW_STYLE, renderExplanation, renderMetricsFold, renderOverview } from './sections/answer.ts';
 import { listSelectableProblems, PROBLEM_STYLE } from './sections/problems.ts';
 import { renderReportBar } from './sections/bar.ts';
@@ -36,7 +36,7 @@ import { renderReplaySection, REPLAY_STYLE } from './sections/replay.ts';
 import { describeHeadline } from '../sim/output/document/run-answer.ts';
 import type { SweepReport } from '../sim/analysis/sweep/sweep.ts';
 import { SEED_TALLY_STYLE, renderSeedTally } from './sections/seed-tally.ts';
-import { nameChangedRun } from './sections/changed-run.ts';
+import { WITH_FIX } from '../sim/output/document/steps.ts';
 import { listRunFigures } from './sections/run-metrics.ts';
 import { renderServiceGraph } from './services/graph-section.ts';
 import { trimGraph } from './services/service-data.ts';
@@ -63,26 +63,26 @@ export async function renderReport(
   const links = { scripted: form === 'scripted' };
   const replay = buildReplay(report);
   const data = buildChartData(report);
-  const fixTitle = typeof fixed === 'object' ? nameChangedRun(fixed, run) : '';
   const fixedRuns = [
     { id: 'recovered-chart-data', title: 'Recovered', other: recovered },
-    { id: 'fixed-chart-data', title: fixTitle, other: fixed },
+    { id: 'fixed-chart-data', title: WITH_FIX, other: fixed },
   ].flatMap(({ other, ...names }) =>
     typeof other === 'object' ? { ...chartFixedRun(other, data), ...names } : [],
   );
   const omission = typeof fixed === 'string' ? fixed : null;
   const { scenario, seed, answer, services } = report.result;
-  const changed = fixedRuns.find(({ title }) => title === fixTitle);
+  const changed = fixedRuns.find(({ title }) => title === WITH_FIX);
   const changedGraph = changed?.report.result.services;
   // The replay has room for one or two queues and a few clients.
   const hasReplay = !isSystem(services);
-  const otherRuns = renderOtherRuns(answer.do_this?.other_runs, answer.variations, fixTitle || CHANGED_RUN);
+  const otherRuns = renderOtherRuns(answer.do_this?.other_runs, answer.variations);
   const hasEvidence = answer.do_this?.other_runs !== undefined;
   const figures = {
     services: renderServiceGraph(
       services,
       { roomPx: GRAPH_WIDTH, isInteractive: links.scripted },
-      changedGraph && { title: fixTitle, graph: changedGraph },
+      changedGraph && { title: WITH_FIX, graph: changedGraph },
+      report.timelines.groups,
     ),
     timelines: renderRunTimelines(
       [{ report, data }, ...fixedRuns],

@@ -4,7 +4,7 @@
  */
 import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import { wrapLines } from '../../reports/page/format.ts';
-import { findEntryAt, type Replay } from '../../reports/replay/replay.ts';
+import { findCaption, type Replay } from '../../reports/replay/replay.ts';
 import { formatMoment } from '../../sim/text/phrases.ts';
 import { measurePictureHeight } from '../../reports/replay/cluster-picture.ts';
 import { getClusterAt, drawFrame } from '../../reports/replay/frame.ts';
@@ -73,7 +73,7 @@ function drawShots(replay: Replay, edges: Edges): readonly Shot[] {
 }
 
 function drawShot(replay: Replay, { top, bottom }: Edges, us: number, fromS: number): Shot {
-  const [, words = ''] = findEntryAt(replay.captions, us) ?? [];
+  const words = findCaption(replay, us);
   const cluster = drawFrame(replay, us, WIDTH - 40).replace('<svg', `<svg x="20" y="${top}"`);
   // Whole seconds, so that a frame in which nothing else changes need not be drawn again.
   const time = drawText(

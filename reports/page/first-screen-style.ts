@@ -121,7 +121,7 @@ export const FIRST_SCREEN = `
 .keys{margin:auto;border:1px solid var(--hairline);border-radius:8px;padding:18px 22px;background:var(--page);color:var(--ink)}.keys dl{display:grid;grid-template-columns:auto 1fr;gap:8px 18px;margin:0}.keys dd{margin:0}
 @media (max-width:1100px){.first-screen{column-gap:28px}}
 @media (max-width:900px){
-.page-bar{padding:10px 16px 8px;flex-wrap:wrap;gap:0 12px}.page-bar .about{flex:1 1 0;min-width:0}.page-bar nav{margin:4px 0 0;width:100%;order:3;gap:0 8px;justify-content:space-between;font-size:13px}.page-bar nav a{padding-block:8px}.page-bar button{padding:0 10px}
+.page-bar{padding:10px 16px 8px;flex-wrap:wrap;gap:0 12px}.page-bar .about{flex:1 1 0;min-width:0}.page-bar nav{margin:4px 0 0;width:100%;order:3;gap:0 8px;justify-content:space-between;font-size:13px}.page-bar nav a{padding-block:8px}.page-bar button{min-height:28px;padding:0 10px}
 .first-screen,.first-screen.has-time{display:flex;flex-direction:column}
 .tried{order:1}
 .first-screen h1{font-size:23px}.first-screen h1.long{font-size:18px;font-weight:600}.opening>.severity{margin:3px 8px 0 0;padding:0 7px}.opening>h1{font-size:18px;line-height:1.4}.opening>h1.long{font-size:17px;padding-top:1px}

@@ -66,8 +66,9 @@ const STACK = `
 #timeline{margin-bottom:2rem}
 .stack{overflow-x:auto;border:1px solid var(--hairline);border-radius:6px;background:var(--surface)}
 .rows{width:max-content;min-width:100%}
+.zoom-note{margin:0;padding:2px 8px;border-top:1px solid var(--hairline);font-size:.82rem;color:var(--muted)}
 :root{--plot:1056px;--gutter:174px}@media screen and (min-width:1000px){:root{--gutter:clamp(174px,var(--label-width,0px),30vw)}}
-.plot{flex:none;position:relative}
+.plot{flex:none;position:relative}.plot svg{position:relative;z-index:1}
 .pins{position:absolute;z-index:1;bottom:0;left:0;height:24px}
 .pins a{position:absolute;top:0;height:24px;border:3px solid transparent;text-align:center;text-decoration:none;white-space:nowrap;font-size:11px;font-weight:700;line-height:18px;font-variant-numeric:tabular-nums;border-radius:12px;background:var(--ink) padding-box;color:var(--surface)}.pins a:hover{background-color:var(--accent)}
 .spot,.spot:hover{position:absolute;padding:0;border:0;background:none;border-radius:4px}.spot:hover{outline:2px solid var(--accent);outline-offset:-2px}
@@ -142,9 +143,9 @@ const VIEWS = `
 .source tr.meant{outline-offset:-2px}
 section.meant{outline:0}
 #configuration{margin-top:1rem}#configuration th{font-weight:400;padding-right:1.4rem}
-.cursor{position:absolute;top:0;bottom:0;width:0;border-left:2px solid var(--accent);z-index:2;pointer-events:none}
-.cursor.hover{border-left:1px dashed var(--muted)}
-.cursor span{position:absolute;top:2px;left:3px;background:var(--surface);border:1px solid var(--hairline);border-radius:3px;padding:0 .3em;font-size:.82rem;white-space:nowrap}
+.cursor{position:absolute;top:0;bottom:0;width:0;border-left:2px solid var(--accent);pointer-events:none}
+.cursor.hover{border-left:1px dashed var(--muted);z-index:2}
+.cursor span{position:absolute;z-index:2;top:2px;left:3px;background:var(--surface);border:1px solid var(--hairline);border-radius:3px;padding:0 .3em;font-size:.82rem;white-space:nowrap}
 .cursor.late span{left:auto;right:3px}
 .rows{position:relative}
 label{font-size:.86rem}

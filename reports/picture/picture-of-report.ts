@@ -17,7 +17,7 @@ import type { Block, TimelineBlock } from '../../sim/output/document/document.ts
 import { describeHeadline, describeReasons } from '../../sim/output/document/run-answer.ts';
 import { describeRunNotes } from '../../sim/output/document/run-notes.ts';
 import { wordAdvice } from '../../sim/output/fix-text/worded-advice.ts';
-import { nameChangedRun } from '../sections/changed-run.ts';
+import { WITH_FIX } from '../../sim/output/document/steps.ts';
 
 /** `domain` is the part that was removed from the names of nodes. */
 export function describePicture(report: RunReport, domain: string, fixed?: RunReport): RunPictureWords {
@@ -40,7 +40,7 @@ export function describePicture(report: RunReport, domain: string, fixed?: RunRe
     remarks: [...listRemarks(report), ...(fixed ? [] : ofAdvice)],
     ...(fixed && {
       second: {
-        title: nameChangedRun(fixed, report),
+        title: WITH_FIX,
         figures: listRunFigures(fixed, report),
         remarks: ofAdvice,
       },

@@ -5,12 +5,11 @@ import { type Html, html, trusted } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { renderClusterFigure, PICTURE_WIDTH } from './cluster-picture.ts';
 import { getClusterAt, drawFrame } from './frame.ts';
-import { findEntryAt, type Replay } from './replay.ts';
+import { findCaption, type Replay } from './replay.ts';
 
 /** The time, the last key event before it, and the queues that the picture shows. */
 export function renderCaption(replay: Replay, us: number): Html {
-  const [, words = ''] = findEntryAt(replay.captions, us) ?? [];
-  return html`<time>${formatMoment(toSeconds(us))}</time> ${markUpNames(words)}
+  return html`<time>${formatMoment(toSeconds(us))}</time> ${markUpNames(findCaption(replay, us))}
     <small>${markUpNames(replay.subject)}</small>`;
 }
 

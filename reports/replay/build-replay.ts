@@ -2,7 +2,7 @@
 import type { NodeState } from '../../sim/analysis/result/result.ts';
 import { listWaitCauses, listWaitingWorkloads, getPeriod } from '../../sim/analysis/result/wait-cause.ts';
 import type { QueueLane, RunReport } from '../../sim/output/report-data/format/run-report.ts';
-import { formatMoment, formatNumber } from '../../sim/text/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 import { listNodeConditions } from './node-conditions.ts';
 import { REPLICA_WORDS } from '../data/replica-words.ts';
 import { buildClients } from './clients.ts';
@@ -65,22 +65,19 @@ export function buildReplay(whole: RunReport): Replay {
   return { ...replay, captions, stills, worstUs, parts };
 }
 
-/** A caption stays until the next key event, so it has the time of its own. */
 function listCaptions({ story: events, faults }: RunReport): Replay['captions'] {
   const hidesStep = (us: number): boolean =>
     faults.every(({ fromUs }) => fromUs !== us) &&
     faults.some(({ fromUs }) => fromUs < us && us < fromUs + STEP_SHOWN_US);
-  const captions = events
+  return events
     .filter(
       ({ timeUs, because }, nth) =>
         because !== undefined || (timeUs !== events[nth - 1]?.timeUs && !hidesStep(timeUs)),
     )
     .map(({ timeUs, sentence, plainSentence = sentence, because }) => {
       const steps = faults.filter(({ fromUs }) => fromUs === timeUs && !because).map(({ now }) => now);
-      const words = steps.join('. ') || plainSentence;
-      return [timeUs, `Key event at ${formatMoment(timeUs / 1_000_000)}: ${words}`] as const;
+      return [timeUs, steps.join('. ') || plainSentence] as const;
     });
-  return [[0, 'No key event yet'], ...captions];
 }
 
 function describeSubject(queues: readonly string[], queueCount: number): string {

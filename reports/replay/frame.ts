@@ -3,7 +3,14 @@ import { chooseTimelineTone } from '../../sim/output/document/tone.ts';
 import { drawClusterPicture } from './cluster-picture.ts';
 import type { Badge, ClusterState, PictureClient, PictureNode } from './cluster-state.ts';
 import { getRoleAt, formatRole, getStateAt } from './node-words.ts';
-import { findEntryAt, isWithin, type Replay, type ReplayClient, type ReplayNode } from './replay.ts';
+import {
+  findCaption,
+  findEntryAt,
+  isWithin,
+  type Replay,
+  type ReplayClient,
+  type ReplayNode,
+} from './replay.ts';
 import { covers } from './periods.ts';
 import { formatNumber } from '../../sim/text/phrases.ts';
 import { nameOutcome, readVocabulary } from '../../sim/output/words/vocabulary.ts';
@@ -16,13 +23,13 @@ export function drawFrame(replay: Replay, us: number, width: number): string {
 }
 
 export function getClusterAt(replay: Replay, atUs: number): ClusterState {
-  const { nodes, links, clients, proxies, captions, endUs } = replay;
+  const { nodes, links, clients, proxies, endUs } = replay;
   // Spans are half open, so nothing covers the very end.
   const us = Math.min(atUs, endUs - 1);
   const sides = links.some(({ cuts }) => cuts.length > 0) ? 1 : 0;
   const zonePlace = ({ zone }: ReplayNode): number => nodes.findIndex((node) => node.zone === zone);
   return {
-    description: findEntryAt(captions, us)?.[1] ?? '',
+    description: findCaption(replay, us),
     nodes: nodes
       .toSorted((a, b) => sides * (a.side - b.side) || zonePlace(a) - zonePlace(b))
       .map((node) => getNodeAt(replay, node, atUs, us)),

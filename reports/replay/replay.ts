@@ -2,6 +2,7 @@
  * The replay of a run: the cluster over time. Every picture is a function of this data and a moment (`frame.ts`), be it
  * on a page, in an exported still or in the animation of the manual.
  */
+import { formatMoment } from '../../sim/text/phrases.ts';
 import type {
   ClientLane,
   ClientWaitSpan,
@@ -132,4 +133,12 @@ export function findEntryAt<Entry extends readonly [number, ...unknown[]]>(
 
 export function isWithin(ranges: readonly ReplaySpan[], us: number): boolean {
   return ranges.some(({ fromUs, toUs }) => us >= fromUs && us < toUs);
+}
+
+/** The last key event until a moment. It stays until the next one, so it names its time if that differs. */
+export function findCaption({ captions }: Pick<Replay, 'captions'>, us: number): string {
+  const caption = captions.findLast(([fromUs]) => fromUs <= us);
+  if (caption === undefined) return 'No key event yet';
+  const [own, now] = [caption[0], us].map((each) => formatMoment(each / 1_000_000));
+  return own === now ? caption[1] : `Key event at ${own}: ${caption[1]}`;
 }

@@ -6,10 +6,8 @@ import { capitalise } from '../../sim/text/phrases.ts';
 import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderRiskLegend, renderRunMark, RUN_MARKS_STYLE } from './run-marks.ts';
+import { WITH_FIX } from '../../sim/output/document/steps.ts';
 import { formatLength } from '../../sim/output/scorecard/scorecard-words.ts';
-
-/** The name of the second run, unless the change is known to fix everything. */
-export const CHANGED_RUN = 'With the change';
 
 export const OTHER_RUNS_STYLE = `${RUN_MARKS_STYLE}
 .other-runs{margin:0 0 18px}.other-runs h2{font-size:17px;margin:0 0 4px}
@@ -31,13 +29,10 @@ interface PlacedRun {
   readonly sides: readonly RunWithScorecard[];
 }
 
-/**
- * The runs that tested the change, which the page calls `changedName`, or else the variations. False if fewer than two.
- */
+/** The runs that tested the fix, or else the variations. False if fewer than two. */
 export function renderOtherRuns(
   evidence: OtherRuns | undefined,
   variations: readonly TriedVariation[] = [],
-  changedName = CHANGED_RUN,
 ): Html | false {
   const runs: readonly PlacedRun[] =
     evidence?.runs.map(
@@ -55,7 +50,7 @@ export function renderOtherRuns(
       sides: [run],
     }));
   if (runs.length < 2) return false;
-  const names = evidence ? ['As written', changedName] : ['As written'];
+  const names = evidence ? ['As written', WITH_FIX] : ['As written'];
   return html`<div class="other-runs">
     <h2>Other runs, by the place and length of the fault</h2>
     <div class="run-grids">${names.map((name, side) => renderGrid(runs, name, side))}</div>

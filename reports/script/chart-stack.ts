@@ -4,7 +4,14 @@ import type { ChartData } from '../views/chart-data.ts';
 import { filterChartData } from '../views/filter.ts';
 import { drawMarks, favourLanes, type MarkedLanes } from '../views/marked-lanes.ts';
 import { buildAllRows, drawRows, buildSummaryViews } from '../views/rows.ts';
-import { frameEventfulPart, type ChartScene, buildScene, frameWholeRun, pinWhy } from '../views/scene.ts';
+import {
+  describeZoom,
+  frameEventfulPart,
+  type ChartScene,
+  buildScene,
+  frameWholeRun,
+  pinWhy,
+} from '../views/scene.ts';
 import { AXIS_SHARE, PLOT_WIDTH, type Spot } from '../views/time-row.ts';
 import { button, element, fill } from './dom.ts';
 import { GUTTER_WIDENED, widenGutter } from './fit-gutter.ts';
@@ -55,6 +62,7 @@ export class ChartStack {
     'Reset zoom',
   );
   private readonly spoken = element('p', { class: 'unseen', role: 'status' });
+  private readonly zoomNote = element('p', { class: 'zoom-note', hidden: true });
   private chosenUs: number | null = null;
   /** True after a drag, because browsers send a click event at the end of a drag, too. */
   private hasDragged = false;
@@ -71,6 +79,7 @@ export class ChartStack {
     this.isSummary = box.classList.contains('summary');
     this.addMarks();
     box.before(this.spoken);
+    box.append(this.zoomNote);
     const { rows } = this;
     rows.addEventListener('pointermove', (event) => this.point(event));
     rows.addEventListener('pointerleave', () => this.unpoint());
@@ -176,6 +185,9 @@ export class ChartStack {
       if (marked) plot.after(element('div', {}, drawMarks(rows[nth]!, marked)));
     }
     this.reset.hidden = zoom === null;
+    // Stacked runs zoom together, so the note below their shared faults serves them all.
+    this.zoomNote.hidden = zoom === null || scene.stacked?.rows === 'effects';
+    this.zoomNote.textContent = describeZoom(scene);
     this.addMarks();
     this.unpoint();
     this.showMoment(this.chosenUs);

@@ -52,8 +52,8 @@ export class ExplorerView {
   constructor(
     private readonly data: PageData,
     private readonly flow: DecodedFlow,
-    /** Called with each window; null for the whole run. */
-    private readonly onRange: (range: TimeRange | null) => void,
+    /** Called with each window; null for the whole run. Returns what else the address must keep. */
+    private readonly onRange: (range: TimeRange | null) => readonly string[],
   ) {
     this.index = new EventIndex(data.events, flow, data.endUs);
     this.toUs = this.index.endUs;
@@ -248,13 +248,13 @@ export class ExplorerView {
       most > 1 ? `, drawn as ${formatNumber(marks.length)} marks of up to ${formatNumber(most)} each` : '';
     this.state.textContent = `${formatNumber(total)} events from ${formatTime(fromUs)} to ${formatTime(toUs)}${drawn}.`;
     this.list(passes, total);
-    this.onRange(this.isWhole() ? null : { fromUs, toUs });
+    const kept = this.onRange(this.isWhole() ? null : { fromUs, toUs });
     const parts = [`view=explorer&from=${fromUs / 1_000_000}&to=${toUs / 1_000_000}`];
     if (facet !== 'place') parts.push(`lanes=${facet}`);
     for (const [name, { value }] of wanted) parts.push(`${name}=${encodeURIComponent(value)}`);
     const hidden = CLASSES.filter((name) => !classes.has(name));
     if (hidden.length > 0) parts.push(`hide=${hidden.join()}`);
-    history.replaceState(null, '', `#${parts.join('&')}`);
+    history.replaceState(null, '', `#${[...parts, ...kept].join('&')}`);
   }
 
   /** A lane for each value that passes the filters, nodes first. Values beyond the limit share the last lane. */

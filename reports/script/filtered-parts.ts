@@ -35,6 +35,7 @@ export class FilteredParts {
   /** The key events that count no messages. Only their numbers change. */
   private readonly otherEvents = [...document.querySelectorAll('.story > [id]:not(.counts)')];
   private readonly eventsEnd = document.createTextNode('');
+  private readonly wholeRun = element('small', { hidden: true }, ' of the whole run');
   private events: readonly ChartedEvent[] = [];
   /** The filter as JSON. */
   private shown = '';
@@ -46,6 +47,7 @@ export class FilteredParts {
     private readonly choose: (filter: ChartFilter) => void,
   ) {
     document.querySelector('main')!.prepend(this.note);
+    document.querySelector('#messages h2')!.append(this.wholeRun);
     [...document.querySelectorAll('.story > [id]')].at(-1)?.after(this.eventsEnd);
     for (const service of this.services)
       service.addEventListener('click', ({ target }) => {
@@ -88,6 +90,11 @@ export class FilteredParts {
       ),
     );
     this.drawEvents(filterChartData(data, filter).story);
+  }
+
+  /** The affected messages do not follow a zoom, so their heading says so while there is one. */
+  markWholeRun(isZoomed: boolean): void {
+    this.wholeRun.hidden = !isZoomed;
   }
 
   /** Key events outside the selected range recede. They stay, since later ones refer to them. */

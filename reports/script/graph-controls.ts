@@ -50,7 +50,7 @@ function drawGraphPicture(box: Element, words: SheetWords): string {
     ({
       label: fix.parentElement!.textContent.trim(),
       tone: 'muted',
-      headline: 'The same run with the advised change',
+      headline: 'The same run with the fix',
     } as const);
   return drawSheet({ ...words, ...ofFix }, [], (widthPx) => {
     const scale = Math.min(1, widthPx / width);

@@ -37,6 +37,7 @@ export function listenForKeys(isListening: () => boolean): void {
     }
     const views = document.querySelectorAll<HTMLElement>('.page-bar nav a');
     // The charts take "0" for the whole run.
-    if (/^[1-9]$/.test(key) && !list.open) views[Number(key) - 1]?.click();
+    if (/^[1-9]$/.test(key) && document.querySelector('dialog[open]') === null)
+      views[Number(key) - 1]?.click();
   });
 }

@@ -1,18 +1,25 @@
 /** Finds a message by its id or its outcome, and shows its trace. */
-import { formatCounted, formatNumber } from '../../sim/text/phrases.ts';
+import { capitalise, formatCounted, formatNumber } from '../../sim/text/phrases.ts';
 import type { DecodedFlow } from '../data/flow.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import type { PageData } from '../page-data.ts';
 import { formatDuration, formatSpan, formatTime } from '../page/format.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderTableHead } from '../page/table.ts';
-import { findMessageById, formatMessageId, hasStepWithin, pickFirstMessage } from '../trace/find-messages.ts';
+import {
+  findMessageById,
+  findTraced,
+  formatMessageId,
+  hasStepWithin,
+  pickFirstMessage,
+} from '../trace/find-messages.ts';
 import type { ChartData } from '../views/chart-data.ts';
 import { type Child, getById, element, fill } from './dom.ts';
 import { formatMessageFragment, formatSearchFragment, type MessageSearch } from '../trace/place.ts';
 import { renderLegs } from './legs-view.ts';
 import {
   type ChartFilter,
+  type CountedKind,
   KINDS_WORST_FIRST,
   NO_FILTER,
   countRows,
@@ -20,17 +27,21 @@ import {
   isFiltering,
   listKinds,
 } from '../outcomes/select.ts';
-import { type ListedTable, findRows } from '../outcomes/ranges.ts';
+import { type ListedTable, findRows, selectCells, selectRanges } from '../outcomes/ranges.ts';
 import type { MessageLists } from './message-list.ts';
-import { nameKind, nameScope } from '../outcomes/words.ts';
+import { nameFilter, nameKind, nameScope } from '../outcomes/words.ts';
 import { renderSubscriberRows } from './trace-view.ts';
 import { renderRootTable } from '../services/root-table.ts';
 import type { KeyFigure } from '../page/key-metrics.ts';
 import { hasInherited } from '../../sim/analysis/result/services.ts';
-import { listServiceFigures, selectServices } from '../services/selected-services.ts';
+import { jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
+import { markUpNames } from '../page/mark-up-names.ts';
+import { sumCells } from '../views/bursts.ts';
+import { countServiceOutcome, listServiceFigures, selectServices } from '../services/selected-services.ts';
 import { renderDamageList } from './damage-list.ts';
 
 const LISTED_MAX = 100;
+const OUTCOMES: readonly CountedKind[] = ['unprocessed', ...KINDS_WORST_FIRST];
 
 export class LifeView {
   private readonly input = element('input', {
@@ -174,33 +185,66 @@ export class LifeView {
   }
 
   /** The graph's counts, if the filter selects inherited damage. Otherwise the rows answer, which can follow a zoom. */
-  private listFigures(): readonly KeyFigure[] {
+  private listFigures(): readonly Pick<KeyFigure, 'name' | 'label' | 'value' | 'entries'>[] {
     const graph = this.data.services?.graph;
     const nodes = selectServices(graph, this.filter);
-    return nodes.some(hasInherited) ? listServiceFigures(graph!, nodes).filter(({ entries }) => entries) : [];
+    if (!nodes.some(hasInherited)) return [];
+    const kinds = listKinds(this.chartData.timelines.groups);
+    const missed = jobOutcomes.flatMap((outcome) =>
+      outcome !== 'duplicates' && kinds.includes(outcome)
+        ? {
+            name: outcome,
+            label: capitalise(nameKind(outcome, this.chartData)),
+            ...countServiceOutcome(graph!, nodes, outcome),
+          }
+        : [],
+    );
+    return [...listServiceFigures(graph!, nodes).filter(({ entries }) => entries), ...missed];
   }
 
+  /** The chosen outcome stays in the menu under every filter. */
   private fillMenu(chosen: string): void {
     const { chartData, filter, outcome } = this;
     const { groups } = chartData.timelines;
     const figures = this.listFigures();
-    const entries =
-      figures.length > 0
-        ? figures.map(({ name, label, value }) => [name, `${label.toLowerCase()} (${value})`])
-        : listKinds(groups).map((kind) => [
-            kind,
-            `${nameKind(kind, chartData)} (${formatNumber(countRows(groups, kind, filter))})`,
-          ]);
+    const kinds = OUTCOMES.filter(
+      (kind) =>
+        figures.every(({ name }) => name !== kind) &&
+        (kind === chosen || (figures.length === 0 && listKinds(groups).includes(kind))),
+    );
+    const entries = [
+      ...figures.map(({ name, label, value }) => [name, `${label.toLowerCase()} (${value})`]),
+      ...kinds.map((kind) => [
+        kind,
+        `${nameKind(kind, chartData)} (${formatNumber(countRows(groups, kind, filter))})`,
+      ]),
+    ];
     const options = entries.map(([value, text]) =>
       element('option', { value, selected: value === chosen }, text),
     );
     fill(outcome, element('option', { value: '' }, 'any outcome'), ...options);
   }
 
+  /** Says how the list of a range relates to the count of the whole run, and to those in the lanes. */
+  private describeRange(kind: CountedKind, range: TimeRange): string {
+    const { filter, chartData } = this;
+    const { timelines } = chartData;
+    const total = formatNumber(countRows(timelines.groups, kind, filter));
+    const opening = `The whole run has ${total}. Listed are only those that`;
+    if (kind === 'redelivered') return `${opening} were redelivered from ${formatSpan(range)}.`;
+    const [had, published] = [{ ...range }, { published: range }].map((period) =>
+      sumCells(selectCells(timelines, { kind, filter, ...period })),
+    );
+    const hasBoth = filterTimelines(timelines, filter).published.some((cell) => cell.kind === kind);
+    return hasBoth
+      ? `${opening} had this outcome from ${formatSpan(range)} (${formatNumber(had!)}), or were published in that range (${formatNumber(published!)}).`
+      : `${opening} were published or had this outcome from ${formatSpan(range)}.`;
+  }
+
   /** Lists the messages with the chosen outcome, or else the traced ones whose ids contain the typed text. */
   private listFound(): void {
     const typed = this.input.value.trim();
-    const kind = KINDS_WORST_FIRST.find((each) => each === this.outcome.value);
+    const kind = OUTCOMES.find((each) => each === this.outcome.value);
     const { range, filter } = this;
     const wholeRun = html`<a href="${formatSearchFragment(this.search, { zoom: null, filter })}"
       >Show the whole run</a
@@ -211,9 +255,7 @@ export class LifeView {
       return fill(this.list, range && html`<p class="cut">These are of the whole run.</p>`, list);
     }
     if (kind !== undefined) {
-      const what = kind === 'redelivered' ? 'were redelivered' : 'were published or had this outcome';
-      const scope =
-        range && html`<p class="cut">Only those that ${what} from ${formatSpan(range)}. ${wholeRun}</p>`;
+      const scope = range && html`<p class="cut">${this.describeRange(kind, range)} ${wholeRun}</p>`;
       return fill(
         this.list,
         scope,
@@ -222,12 +264,19 @@ export class LifeView {
     }
     if (typed === '' && range === null) return fill(this.list);
     const within = range !== null && html` with a step from ${formatSpan(range)}. ${wholeRun}`;
-    const { messages, total } = this.matching(typed);
-    if (total === 0) return fill(this.list, html`<p class="cut">No message${within || ' matches.'}</p>`);
+    const ranges = isFiltering(filter) ? selectRanges(this.chartData, { kind: 'any', filter }) : undefined;
+    const { messages, total } = this.matching(typed, ranges ? findTraced(this.flow, ranges) : undefined);
+    const whose = ranges && markUpNames(` of ${nameFilter(filter)}`);
+    if (total === 0)
+      return fill(this.list, html`<p class="cut">No message${whose}${within || ' matches.'}</p>`);
     fill(
       this.list,
+      ranges === null &&
+        html`<p class="cut">
+          These are of all clients and queues, because the report has no room for the rows of the filter.
+        </p>`,
       html`<p>
-          ${formatCounted(total, 'message')}${total > messages.length && `, the first ${messages.length}`}${within}
+          ${formatCounted(total, 'message')}${whose}${total > messages.length && `, the first ${messages.length}`}${within}
         </p>
         <div class="scroll tall" tabindex="0">
           <table>
@@ -240,11 +289,15 @@ export class LifeView {
     );
   }
 
-  private matching(typed: string): { messages: readonly number[]; total: number } {
+  private matching(
+    typed: string,
+    among?: ReadonlySet<number>,
+  ): { messages: readonly number[]; total: number } {
     const { flow, range } = this;
     const messages: number[] = [];
     let total = 0;
     for (let message = 0; message < flow.messages; message += 1) {
+      if (among?.has(message) === false) continue;
       if (range !== null && !hasStepWithin(flow, message, range)) continue;
       if (typed !== '' && !formatMessageId(flow, message).toLowerCase().includes(typed.toLowerCase()))
         continue;

@@ -21,6 +21,7 @@ import { reveal, showTab, findAnchorTab, findView, linkSelection } from './tabs.
 import {
   formatChartsFragment,
   formatSearchFragment,
+  listSelectionParts,
   type ChartsPlace,
   readMessageSearch,
   readChartsPlace,
@@ -45,6 +46,7 @@ import { type MessageSelection, nameFilter } from '../outcomes/words.ts';
 import type { RowListing } from '../../sim/output/report-data/format/run-report.ts';
 import { filterFigures } from '../sections/counted-figures.ts';
 import { resolveFilter } from '../views/filter.ts';
+import { describeZoom } from '../views/scene.ts';
 import { addGraphControls } from './graph-controls.ts';
 import type { ServiceGraph } from '../../sim/analysis/result/services.ts';
 
@@ -169,12 +171,14 @@ class ReportPage {
 
   private describePicture(): RunPictureWords {
     const { filter, runs, graphs } = this;
+    const stack = this.charts.overview[0]!;
     const { second, ...words } = readJson('picture-data') as RunPictureWords;
     return {
       ...words,
       figures: filterFigures(words.figures, runs[0]!, filter, graphs[0]),
       remarks: [
         ...(isFiltering(filter) ? [`The figures and lanes show only ${nameFilter(filter)}.`] : []),
+        ...(stack.isZoomed ? [describeZoom(stack.scene)] : []),
         ...words.remarks,
       ],
       ...(second && {
@@ -225,8 +229,14 @@ class ReportPage {
     const filter = resolveFilter(this.chartData, named);
     if (tab === 'overview' || tab === 'charts') this.showCharts(tab, { pinnedUs, zoom, filter, problem });
     if (tab === 'life') this.showMessages(place, zoom, filter);
+    // A link to a line, a rule or a moment names nothing else, and keeps the selected range and filter.
+    if (tab === 'scenario' && place.more.size > 0) this.select(zoom, filter);
     if (tab === 'explorer') {
-      this.explorerView ??= new ExplorerView(data, this.readFlow(), (range) => this.select(range));
+      if (place.more.size > 0) this.filter = filter;
+      this.explorerView ??= new ExplorerView(data, this.readFlow(), (range) => {
+        this.select(range);
+        return listSelectionParts({ zoom: null, filter: this.filter }, 'explorer');
+      });
       this.explorerView.show(place.timeUs, place.more);
     }
   }
@@ -253,6 +263,7 @@ class ReportPage {
     linkSelection(range, filter);
     for (const menus of this.menus) menus.show(filter);
     this.parts.show(filter);
+    this.parts.markWholeRun(range !== null);
   }
 
   private showCharts(tab: ChartTab, place: ChartsPlace): void {

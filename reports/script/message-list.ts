@@ -18,7 +18,7 @@ import { MEANINGS, type MessageSelection, nameFilter, nameKind, nameScope } from
 import { type ChartFilter, NO_FILTER, countRows, isFiltering } from '../outcomes/select.ts';
 import { OUTCOME_CSV_HEADER, formatOutcomeLine } from '../../sim/output/words/outcome-csv.ts';
 import type { PageData } from '../page-data.ts';
-import { countText, formatBurstTitle, formatPeriod, sumCells } from '../views/bursts.ts';
+import { countText, formatBurstTitle, sumCells } from '../views/bursts.ts';
 import { formatCounted, formatNumber, formatShortList } from '../../sim/text/phrases.ts';
 import { renderTraceLink } from '../trace/trace-link.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
@@ -83,13 +83,12 @@ export class MessageLists {
   }
 
   private formatTitle(
-    { kind, fromUs, published, filter = NO_FILTER }: MessageSelection,
+    { kind, fromUs, filter = NO_FILTER }: MessageSelection,
     cells: readonly TimelineCell[],
   ): string {
     if (kind === 'unprocessed') return 'Messages that were not processed';
     if (!hasLane(kind))
       return `${formatCounted(countRows(this.data.timelines.groups, kind, filter), 'message')} ${nameKind(kind, this.data)}`;
-    if (published) return `${countText(kind, sumCells(cells))}, published ${formatPeriod(spanCells(cells))}`;
     return fromUs === undefined
       ? countText(kind, sumCells(cells))
       : formatBurstTitle({ kind, cells, ...spanCells(cells) });
@@ -110,11 +109,14 @@ export class MessageLists {
       ...ranges.map((range) => Array.from(listRows(range), formatOutcomeLine).join('')),
     ];
     const title = `${nameKind(kind, this.data)} ${isFiltering(filter) ? nameFilter(filter) : ''}`;
+    const joined = joinIds(ranges);
+    const inTable =
+      joined.length < rows ? `. The table joins them into ${formatCounted(joined.length, 'range')}` : '';
     return [
-      renderSaveButton(this.page, title, rows, listLines, `, one for each ${unit} and subscriber`),
+      renderSaveButton(this.page, title, rows, listLines, `, one for each ${unit} and subscriber${inTable}`),
       renderRangeTable(
         renderTableHead('IDs', { numbers: 'messages' }, 'published', 'confirmed', 'outcome', 'subscribers'),
-        joinIds(ranges),
+        joined,
         renderRange,
       ),
       kind === 'redelivered' && renderOtherRedeliveries(ranges, selection),

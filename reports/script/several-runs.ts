@@ -3,7 +3,7 @@ import type { ComparisonPageData } from '../sketch/compared-data.ts';
 import { addLinkButton, addPictureButton } from './copying.ts';
 import { drawRunPicture } from '../picture/run-picture.ts';
 import { alignRuns } from '../views/align-runs.ts';
-import { buildScene } from '../views/scene.ts';
+import { buildScene, describeZoom } from '../views/scene.ts';
 import { fitStackedRuns } from './fit-timelines.ts';
 import { isModern, sayTooOld } from './start-play.ts';
 import { getById, readJson } from './dom.ts';
@@ -17,7 +17,10 @@ function startComparisonPage(): void {
   addPictureButton(() =>
     drawRunPicture(
       alignRuns(runs).map((run, nth) => buildScene(run, stacks[nth]!.scene.fromUs, stacks[nth]!.scene.endUs)),
-      picture,
+      {
+        ...picture,
+        remarks: [...(stacks[0]!.isZoomed ? [describeZoom(stacks[0]!.scene)] : []), ...picture.remarks],
+      },
     ),
   );
 }

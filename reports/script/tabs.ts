@@ -2,7 +2,7 @@
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { type PageLocation, type PageView, parseView, listSelectionParts } from '../trace/place.ts';
 import { type Tab, TABS } from '../page/tab-names.ts';
-import { type ChartFilter, NO_FILTER } from '../outcomes/select.ts';
+import type { ChartFilter } from '../outcomes/select.ts';
 
 /** The links of the bar, each with the tab that the program wrote into it. */
 function listLinks(): readonly (readonly [tab: string, link: HTMLElement])[] {
@@ -15,8 +15,7 @@ function listLinks(): readonly (readonly [tab: string, link: HTMLElement])[] {
 /** The links to the other tabs carry the filter and the selected range along. Null stands for the whole run. */
 export function linkSelection(zoom: TimeRange | null, filter: ChartFilter): void {
   for (const [tab, link] of listLinks()) {
-    // The Events tab has filters of its own.
-    const parts = listSelectionParts({ zoom, filter: tab === 'explorer' ? NO_FILTER : filter });
+    const parts = listSelectionParts({ zoom, filter }, parseView(tab));
     link.setAttribute('href', parts.length === 0 ? `#${tab}` : `#view=${tab}&${parts.join('&')}`);
   }
 }

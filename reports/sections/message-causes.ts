@@ -30,7 +30,7 @@ export function renderCauses(cells: readonly TimelineCell[], setting: CauseListS
   const all = groupByCause({ cells, causes: setting.timelines.causes });
   const { timelines, selection } = setting;
   const hasOthers = [...groupBy(all, ({ kind }) => kind)].some(([kind, own]) => {
-    if (kind === 'redelivered' || (selection.fromUs ?? selection.published) !== undefined) return false;
+    if (kind === 'redelivered' || selection.fromUs !== undefined) return false;
     const shown = new Set(own.flatMap(({ causes }) => causes));
     return [...selectGroups(timelines, { ...selection, kind })].some(
       (nth) => !shown.has(timelines.groups[nth]!.cause),

@@ -34,8 +34,8 @@ const ZOOM_HINT = html`<span class="zoom-hint">Select a count for its messages. 
 
 const OMISSIONS = {
   too_large:
-    'The run with the change is not drawn, because this scenario takes too long to repeat. To see it, add --report to the command under "Apply the change".',
-  invalid: 'The run with the change is not drawn, because the changed scenario could not be run.',
+    'The run with the fix is not drawn, because this scenario takes too long to repeat. To see it, add --report to the command under "Apply the change".',
+  invalid: 'The run with the fix is not drawn, because the changed scenario could not be run.',
 } as const;
 
 export function chartFixedRun(fixed: RunReport, written: ChartData): ChartedRun {

@@ -6,11 +6,15 @@ import {
   type ServiceTree,
   wasHit,
 } from '../../sim/analysis/result/service-tree.ts';
-import { isServiceDamage, type ServiceGraph } from '../../sim/analysis/result/services.ts';
+import { isServiceDamage, type ServiceGraph, sumDamage } from '../../sim/analysis/result/services.ts';
+import { jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
+import { toTimelineKind } from '../../sim/output/report-data/format/result-lanes.ts';
+import type { RowGroup } from '../../sim/output/report-data/format/run-report.ts';
+import { countRows, NO_FILTER } from '../outcomes/select.ts';
 import { capitalise, formatCounted, formatNumber, formatShortList } from '../../sim/text/phrases.ts';
 import { listTreeFootnotes } from '../../sim/output/words/service-remarks.ts';
 import { type Html, html, trusted } from '../page/markup.ts';
-import { CardWriter, GRAPH_KEY } from './cards.ts';
+import { CardWriter, GRAPH_KEY, nameServiceOutcome } from './cards.ts';
 import { drawGraph, type GraphOptions } from './draw-graph.ts';
 import { renderCardLine, renderTree } from './tree-list.ts';
 
@@ -27,19 +31,21 @@ interface ChangedGraph {
   readonly graph: ServiceGraph;
 }
 
-/** False unless the run has several subscribers. */
+/** False unless the run has several subscribers. `groups` are the rows that the key figures below the graph count. */
 export function renderServiceGraph(
   graph: ServiceGraph | undefined,
   options: GraphOptions,
   changed?: ChangedGraph,
+  groups?: readonly RowGroup[],
 ): Html | false {
   if (!isSystem(graph)) return false;
   const includesAll = graph.nodes.length <= UNAFFECTED_MAX && !graph.nodes.some(isAffected);
   const folded = buildServiceTree(graph, { includesAll });
   const whole = buildServiceTree(graph, { includesAll: true });
   const isFolded = folded.rows.length < whole.rows.length || listUnowned(graph).length > FOLDED_QUEUES_MAX;
+  const otherTotals = groups && renderOtherTotals(graph, groups);
   const renderRuns = (tree: ServiceTree, queuesMax: number): Html =>
-    html`<div class="of-written">${renderView(graph, tree, queuesMax, options)}</div>
+    html`<div class="of-written">${renderView(graph, tree, queuesMax, options)}${otherTotals}</div>
       ${changed && html`<div class="of-fix">${renderView(changed.graph, keepRows(tree, changed.graph), queuesMax, { ...options, isInteractive: false })}</div>`}`;
   const nodes = [...graph.nodes, ...(changed?.graph.nodes ?? [])];
   const has = (kind: 'own' | 'inherited'): boolean => nodes.some((node) => node[kind].some(isServiceDamage));
@@ -55,6 +61,24 @@ export function renderServiceGraph(
     <div class="is-folded">${renderRuns(folded, FOLDED_QUEUES_MAX)}</div>
     ${isFolded && html`<div class="is-unfolded">${renderRuns(whole, LISTED_MAX)}</div>`}
   </div>`;
+}
+
+/** Names the outcomes whose counts in the graph do not add up to the key figure, and says why. */
+function renderOtherTotals(graph: ServiceGraph, groups: readonly RowGroup[]): Html | false {
+  const own = [...graph.nodes, ...graph.queues].flatMap((each) => each.own);
+  const totals = jobOutcomes.flatMap((outcome) => {
+    const inGraph = sumDamage(own.filter((each) => each.outcome === outcome));
+    const inFigure = countRows(groups, toTimelineKind(outcome), NO_FILTER);
+    if (inGraph === inFigure || inGraph === 0 || inFigure === 0) return [];
+    return `${formatNumber(inGraph)} ${nameServiceOutcome(outcome)} here, ${formatNumber(inFigure)} below`;
+  });
+  return (
+    totals.length > 0 &&
+    html`<p class="graph-note">
+      <b>Totals:</b> ${totals.join('; ')}. The graph counts a message once for each subscriber, and all
+      outputs of a service for one input as one. The figures below count each message once.
+    </p>`
+  );
 }
 
 /** The rows of `tree` with the figures of another run, unless that run lacks one of the services. */

@@ -11,6 +11,7 @@ import {
   type ServiceNode,
   sumDamage,
 } from '../../sim/analysis/result/services.ts';
+import type { JobOutcome } from '../../sim/analysis/result/job-outcomes.ts';
 import { formatNumber } from '../../sim/text/phrases.ts';
 import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { type ChartFilter, isFiltering } from '../outcomes/select.ts';
@@ -65,4 +66,14 @@ export function listServiceFigures(graph: ServiceGraph, nodes: readonly ServiceN
     { name: 'unprocessed', label: 'Unprocessed', ...unprocessed },
     { name: 'duplicated', label: 'Duplicates', ...duplicates },
   ];
+}
+
+/** What the subscribers missed with this outcome, in their own queues or upstream. */
+export function countServiceOutcome(
+  graph: ServiceGraph,
+  nodes: readonly ServiceNode[],
+  outcome: JobOutcome,
+): Pick<KeyFigure, 'value' | 'entries'> {
+  const damage = nodes.flatMap(listUnprocessed).filter((each) => each.outcome === outcome);
+  return { value: formatNumber(sumDamage(damage)), entries: indexDamage(graph, damage) };
 }

@@ -1,6 +1,7 @@
 /** Finds messages among those that a report traces. It does not use the page, so tests need none. */
 import { deliveryOutcomes } from '../../sim/analysis/result/delivery-outcomes.ts';
 import type { FlowFate, TimelineCell } from '../../sim/output/report-data/format/run-report.ts';
+import type { OutcomeRange } from '../../sim/analysis/result/outcome-rows.ts';
 import { jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
 import { findMessage, findMessageFrom, type DecodedFlow } from '../data/flow.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
@@ -28,6 +29,20 @@ export function isAmong(flow: DecodedFlow, message: number, ranges: FlowFate['ra
 
 export function findFates(flow: DecodedFlow, message: number): FlowFate[] {
   return flow.fates.filter(({ ranges }) => isAmong(flow, message, ranges));
+}
+
+/** The traced messages among these ranges of IDs. */
+export function findTraced(flow: DecodedFlow, ranges: readonly OutcomeRange[]): ReadonlySet<number> {
+  const found = new Set<number>();
+  for (const { prefix, first, step, messages } of ranges) {
+    const publisher = flow.publishers.indexOf(prefix.slice(0, -1));
+    if (publisher === -1) continue;
+    for (const message of listMessages(flow, {
+      ranges: [[publisher, first, first + (messages - 1) * step + 1]],
+    }))
+      if ((flow.sequence[message]! - first) % step === 0) found.add(message);
+  }
+  return found;
 }
 
 export function hasStepWithin(flow: DecodedFlow, message: number, { fromUs, toUs }: TimeRange): boolean {

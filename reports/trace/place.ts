@@ -92,11 +92,19 @@ export interface ChartsPlace {
   readonly problem?: string;
 }
 
-export function listSelectionParts({ zoom, filter }: Omit<ChartsPlace, 'pinnedUs'>): readonly string[] {
+/** The Events tab has a `queue` filter of its own, so its address holds that of the other tabs under other keys. */
+function nameFilterKey(facet: keyof ChartFilter, view: PageView | null): string {
+  return view === 'explorer' ? `page_${facet}` : facet;
+}
+
+export function listSelectionParts(
+  { zoom, filter }: Omit<ChartsPlace, 'pinnedUs'>,
+  view: PageView | null = null,
+): readonly string[] {
   return [
     ...(zoom === null ? [] : [formatZoom(zoom)]),
-    ...(['queue', 'client'] as const).flatMap((key) =>
-      filter[key] === '' ? [] : `${key}=${encodeURIComponent(filter[key])}`,
+    ...(['queue', 'client'] as const).flatMap((facet) =>
+      filter[facet] === '' ? [] : `${nameFilterKey(facet, view)}=${encodeURIComponent(filter[facet])}`,
     ),
   ];
 }
@@ -118,7 +126,8 @@ export function formatChartsFragment(
 }
 
 export function readChartsPlace(place: PageLocation): ChartsPlace {
-  const filter = { queue: place.more.get('queue') ?? '', client: place.more.get('client') ?? '' };
+  const read = (facet: keyof ChartFilter): string => place.more.get(nameFilterKey(facet, place.view)) ?? '';
+  const filter = { queue: read('queue'), client: read('client') };
   const problem = place.more.get('problem');
   return { pinnedUs: place.timeUs, zoom: readTimeRange(place), filter, ...(problem && { problem }) };
 }

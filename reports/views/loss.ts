@@ -47,10 +47,16 @@ function separateBursts(scale: TimeScale, cells: readonly TimelineCell[], gapPx:
   });
 }
 
-export function drawLossCounts(scale: TimeScale, gone: readonly TimelineCell[], y: number): string {
+/** `isPart`: the run has more of them outside the range. */
+export function drawLossCounts(
+  scale: TimeScale,
+  gone: readonly TimelineCell[],
+  y: number,
+  isPart: boolean,
+): string {
   const { kind } = gone[0]!;
   const bursts = separateBursts(scale, gone, COUNTED_PAUSE_MIN_PX);
-  const unit = kind === 'gone' ? 'lost or dropped' : kind;
+  const unit = `${kind === 'gone' ? 'lost or dropped' : kind}${isPart ? ' in this range' : ''}`;
   const fontPx = bursts.length > 1 ? 12 : COUNT_FONT_PX;
   const spans = bursts.map(({ fromUs, toUs, cells }) => {
     const count = formatNumber(sumCells(cells));

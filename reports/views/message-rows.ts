@@ -5,7 +5,6 @@ import type {
   TimelineCell,
   TimelineKind,
 } from '../../sim/output/report-data/format/run-report.ts';
-import { spanCells } from '../../sim/output/report-data/format/fate-events.ts';
 import { formatSpan, formatTime } from '../page/format.ts';
 import { renderLaneNames, renderRowTitle, type RowTitle } from '../page/gutter.ts';
 import type { Html } from '../page/markup.ts';
@@ -65,20 +64,19 @@ function nameRow(scene: ChartScene, kind: TimelineKind): RowTitle {
   return kind === 'gone' ? GONE_TITLE : [nameLane(kind, readVocabulary([scene]))];
 }
 
-/** Counts the messages that had the outcome in the range, or those that were published in it if these are more. */
-function renderTitle(scene: ChartScene, kind: TimelineKind, cells: readonly TimelineCell[]): Html {
-  const isPart = scene.timelines.cells.filter((cell) => cell.kind === kind).length > cells.length;
-  const published = countPublished(scene, kind);
-  const count = Math.max(published, sumCells(cells));
-  const period =
-    published > sumCells(cells)
-      ? { published: { fromUs: scene.fromUs, toUs: scene.endUs } }
-      : isPart && spanCells(cells);
+/** The total is that of the whole run at any zoom, like the key figures and the totals of workloads. */
+function renderTitle(scene: ChartScene, kind: TimelineKind): Html {
+  const count = sumCells(listCells(scene, kind));
   const opens = scene.opensMessages === true && count > 0;
   return renderRowTitle(nameRow(scene, kind), chooseTimelineTone(kind), {
-    total: renderOpener(formatNumber(count), opens && { kind, ...period }),
+    total: renderOpener(formatNumber(count), opens && { kind }),
     isEmpty: count === 0,
   });
+}
+
+/** Those of the whole run. */
+function listCells({ timelines }: ChartScene, kind: TimelineKind): readonly TimelineCell[] {
+  return timelines.cells.filter((cell) => cell.kind === kind);
 }
 
 /** The lost or dropped messages that were published in the range, whenever they were lost. */
@@ -111,14 +109,16 @@ function buildMessageView(scene: ChartScene, kind: TimelineKind): ChartView {
   };
   const hasUnconfirmed = kind === 'lost' && selectCells(scene, scene.timelines, 'unconfirmed').length > 0;
   const inRun = hasUnconfirmed ? 'none that were confirmed' : 'none';
-  const none = scene.timelines.cells.some((cell) => cell.kind === kind) ? 'none in this range' : inRun;
+  const all = listCells(scene, kind);
+  const none = all.length > 0 ? 'none in this range' : inRun;
+  if (kind === 'stuck' && all.some(({ atUs }) => atUs <= scene.endUs))
+    return { ...view, ...drawStuck(scene, all) };
   if (cells.length === 0 && countPublished(scene, kind) === 0)
     return {
       ...view,
       ...buildEmptyRow(scene, nameRow(scene, kind), chooseTimelineTone(kind), none),
-      gutter: renderTitle(scene, kind, cells),
+      gutter: renderTitle(scene, kind),
     };
-  if (kind === 'stuck') return { ...view, ...drawStuck(scene, cells) };
   const {
     marks,
     heightPx,
@@ -136,7 +136,7 @@ function buildMessageView(scene: ChartScene, kind: TimelineKind): ChartView {
     ...view,
     chart: renderTimeRow(scene, heightPx, [marks]),
     heightPx,
-    gutter: renderTitle(scene, kind, cells),
+    gutter: renderTitle(scene, kind),
     spots,
     description: `${title}: ${bursts.slice(0, DESCRIBED_MAX).map(formatBurstTitle).join('; ') || describeLaterLoss(scene, kind)}.${note}`,
   };
@@ -180,7 +180,8 @@ function drawGone(
           fill: colour(chooseTimelineTone(kind)),
           'font-weight': 650,
         })
-      : drawColumns(scene, gone, basePx, basePx - 3) + drawLossCounts(scene, gone, y);
+      : drawColumns(scene, gone, basePx, basePx - 3) +
+        drawLossCounts(scene, gone, y, gone.length < listCells(scene, kind).length);
   if (!isExposed) return { marks, heightPx: basePx };
   return {
     marks: marks + drawPublished(scene, published, basePx),
@@ -199,7 +200,7 @@ function drawBursts(
   return { marks: marks + drawCircling(scene, bursts[0]!.fromUs, HEIGHT), heightPx: HEIGHT + STRIP_HEIGHT };
 }
 
-/** Stuck messages have no moment, so their row is one strip: from the publish of the oldest to the end. */
+/** Stuck messages have no moment, so their row is one strip for all: from the publish of the oldest to the end. */
 function drawStuck(scene: ChartScene, cells: readonly TimelineCell[]): Omit<ChartRow, 'name'> {
   const burst: MessageBurst = {
     kind: 'stuck',
@@ -216,7 +217,7 @@ function drawStuck(scene: ChartScene, cells: readonly TimelineCell[]): Omit<Char
   return {
     chart: renderTimeRow(scene, rowPx, [marks]),
     heightPx: rowPx,
-    gutter: renderTitle(scene, 'stuck', cells),
+    gutter: renderTitle(scene, 'stuck'),
     spots: places.map(({ index: _index, ...place }) => ({ ...place, title, subject: burst })),
     description: `${title}.`,
   };
@@ -239,7 +240,19 @@ function sumColumns(scene: ChartScene, cells: readonly TimelineCell[]): readonly
   return spreadOverColumns(cells, (COLUMN_PX / scene.plotPx) * (scene.endUs - scene.fromUs));
 }
 
-/** The highest column of this kind, in any run on the page, has the full height. */
+/** The highest column of any lane, in any run on the page. Stuck messages have no columns. */
+function findHighestColumn(scene: ChartScene): number {
+  const runs = [scene.timelines, ...(scene.timelinesBeside ?? []), scene.timelinesBefore ?? { cells: [] }];
+  return runs
+    .flatMap((run) =>
+      KINDS.filter((kind) => kind !== 'stuck').flatMap((kind) =>
+        sumColumns(scene, selectCells(scene, run, kind)),
+      ),
+    )
+    .reduce((most, { count }) => Math.max(most, count), 0);
+}
+
+/** All lanes share one scale, so that 6 duplicates do not look like 1,200 lost messages. */
 function drawColumns(
   scene: ChartScene,
   cells: readonly TimelineCell[],
@@ -247,10 +260,7 @@ function drawColumns(
   heightMax: number,
 ): string {
   const sums = sumColumns(scene, cells);
-  const beside = (scene.timelinesBeside ?? []).flatMap((run) =>
-    sumColumns(scene, selectCells(scene, run, cells[0]!.kind)),
-  );
-  const most = Math.max(...[...sums, ...beside].map(({ count }) => count));
+  const most = findHighestColumn(scene);
   return drawRects(
     sums.map(({ fromUs, toUs, count }) => ({
       x: toPixel(scene, fromUs),

@@ -12,7 +12,7 @@ import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatSpan, formatTime, toSeconds } from '../page/format.ts';
 import { type LaneName, renderLaneNames } from '../page/gutter.ts';
 import { colour } from '../page/palette.ts';
-import { SYNCHRONISED_FILL } from '../page/patterns.ts';
+import { NODE_FILLS } from '../page/patterns.ts';
 import { renderDataTable } from '../page/table.ts';
 import { packBars } from './bars.ts';
 import { drawArea, drawTexts, type Point, type PlacedText } from './draw.ts';
@@ -105,7 +105,7 @@ export function buildLeadersView(scene: ChartScene, { leaders, omitted }: RunLan
           ...range,
           topPx: (LANE_HEIGHT - STATE_HEIGHT) / 2,
           heightPx: STATE_HEIGHT,
-          fill: period.is_healthy ? SYNCHRONISED_FILL : DISRUPTED_FILL,
+          fill: period.is_healthy ? NODE_FILLS.running : DISRUPTED_FILL,
           label: chooseLabel(scene, range, [period.state]),
         })),
       );

@@ -1,4 +1,5 @@
 /** A scene is the range of a run that the charts show. Spans are clipped to it. */
+import { formatPeriod } from './bursts.ts';
 import type { ChartData } from './chart-data.ts';
 import { PLOT_WIDTH, type TimeAxis } from './time-row.ts';
 
@@ -66,6 +67,11 @@ export function frameEventfulPart(data: ChartData): ChartScene {
 export function frameOpening(data: ChartData): ChartScene {
   const { incident } = data;
   return incident ? buildScene(data, incident.fromUs, incident.toUs) : frameEventfulPart(data);
+}
+
+/** Says which figures follow a zoom, and which do not. */
+export function describeZoom({ fromUs, endUs: toUs }: Pick<ChartScene, 'fromUs' | 'endUs'>): string {
+  return `Zoomed in ${formatPeriod({ fromUs, toUs })}. Key figures and the totals beside the lanes are of the whole run.`;
 }
 
 function listPins(data: ChartData): readonly Pin[] {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { chartWaits } from '../../reports/views/wait-bars.ts';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
-import { findEntryAt, isWithin, type Replay, type ReplayNode } from '../../reports/replay/replay.ts';
+import { findCaption, findEntryAt, isWithin, type Replay, type ReplayNode } from '../../reports/replay/replay.ts';
 import { getRoleAt } from '../../reports/replay/node-words.ts';
 import type { QueueLane } from '../../sim/output/report-data/format/run-report.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
@@ -32,7 +32,7 @@ function drawPictures(scenario: Scenario) {
     checkLane: (change: Partial<QueueLane>) =>
       claims({ lanes: { ...report, queueLanes: [{ ...report.queueLanes[0]!, ...change }] } }),
     node: (name: string) => replay.nodes.find((node) => node.name === name)!,
-    captionAt: (us: number) => findEntryAt(replay.captions, us)![1],
+    captionAt: (us: number) => findCaption(replay, us),
   };
 }
 

@@ -2,8 +2,6 @@
 import { expect, test } from 'vitest';
 import { renderHtmlReport } from '../../sim/runner/html-report.ts';
 import { makeAdvisedRun, TRANSIENT } from './advised-run.ts';
-import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
-import { nameChangedRun } from '../../reports/sections/changed-run.ts';
 
 const render = (...given: Parameters<typeof makeAdvisedRun>) =>
   renderHtmlReport(makeAdvisedRun(...given), '', 'static');
@@ -54,14 +52,4 @@ test.each([
   const page = await render(given);
   expect(readNumbers(page, LOST)).toEqual([19]);
   expect(page.includes('is not drawn')).toBe(hasNote);
-});
-
-test.each([
-  ['Fixed', 'queues.orders.durable=true', ''],
-  ['Fixed', 'queues.orders.durable=true', 'expect: { lost: "> 0" }'],
-  ['With the change', 'queues.orders.durable=true', 'expect: { messages: { confirmed: 1000 } }'],
-  ['With the change', 'net_ticktime=10s', ''],
-])('the second run is called "%s" with %s %s', (name, change, expectations) => {
-  const run = makeAdvisedRun({ text: TRANSIENT + expectations, set: [change] });
-  expect(nameChangedRun(run.reportFixed!() as RunReport, run.report!(''))).toBe(name);
 });

@@ -52,10 +52,10 @@ test('the picture of a run is 16:9, and has the split-brain, the lettered steps,
 test('the picture of a run has the fixed run below the one as written', () => {
   const fixed = report(`queues: [{ name: q, declare_on: a, type: quorum }]\n${PARTITION}`);
   const texts = listTexts(drawPictureFile(split, fixed));
-  const order = ['As written', 'Faults', 'With the change', 'Faults'];
+  const order = ['As written', 'Faults', 'With the fix', 'Faults'];
   expect(texts.filter((text) => order.includes(text))).toEqual(order);
-  expect(texts.slice(texts.indexOf('With the change'), texts.indexOf('With the change') + 3)).toEqual([
-    'With the change',
+  expect(texts.slice(texts.indexOf('With the fix'), texts.indexOf('With the fix') + 3)).toEqual([
+    'With the fix',
     'Lost',
     '0',
   ]);

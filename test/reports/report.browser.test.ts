@@ -77,7 +77,7 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
     for (const fixed of [undefined, written]) {
       const own = await opener!.open(await renderReport(written, 'scripted', fixed, recovered));
       const svg = await copyPicture(own.page);
-      expect(svg.includes('>With the change<')).toBe(fixed !== undefined);
+      expect(svg.includes('>With the fix<')).toBe(fixed !== undefined);
       expect(svg).not.toContain('mended');
       expect(own.complaints).toEqual([]);
       await own.page.context().close();

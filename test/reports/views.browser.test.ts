@@ -138,8 +138,8 @@ describe.skipIf(browser === null)('the view of a report', () => {
     const advice = { ...answer.do_this!, other_runs: tabulateOtherRuns(runs, false) };
     const advised = { ...report, result: { ...report.result, answer: { ...answer, do_this: advice } } };
     const { page } = await opener!.open(await renderReport(advised, 'scripted', run.reportFixed!()));
-    expect(await page.locator('.run-grids th:first-child').allTextContents()).toContain('With the change');
-    expect(await page.locator('main').innerText()).not.toContain('Fixed');
+    expect(await page.locator('.run-grids th:first-child').allTextContents()).toContain('With the fix');
+    expect(await page.locator('main').innerText()).not.toMatch(/Fixed|With the change/);
   });
 
   test('the page of a matrix keeps its selected configuration, its zoom and its cell', async () => {

@@ -9,7 +9,7 @@ export interface StepTable {
   readonly rows: readonly AdviceStep[];
   /** What no row shows, in a sentence each: a cost, or a procedure that cannot be simulated. */
   readonly remarks: readonly string[];
-  /** The problems that the user's run has with all steps, however small. Absent if that run has not settled. */
+  /** The problems that all steps remove from the user's run, and those that it still has. Absent unless it settled. */
   readonly remaining?: readonly ProblemChange[];
   /** What all steps make worse in the user's run. Its gains are only listed if the steps ran in lighter traffic. */
   readonly overall?: ProblemComparison;

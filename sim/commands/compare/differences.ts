@@ -66,6 +66,9 @@ const COMPARED_PARTS = [
   'views',
 ] as const;
 
+/** Begins the path of a failed expectation among the differences. */
+export const FAILED_PREFIX = 'failed: ';
+
 /** Lists the values that differ, the failures, and the number of events of each kind. */
 export function diffResults(a: SavedResult, b: SavedResult): readonly ValueDifference[] {
   const parts = COMPARED_PARTS.filter((part) => a[part] !== undefined && b[part] !== undefined);
@@ -83,7 +86,7 @@ function flattenResult(
   const leaves = new Map<string, Scalar>([
     ['verdict', result.verdict === 'unchecked' ? 'passed' : result.verdict],
   ]);
-  for (const failure of result.failures) leaves.set(`failed: ${failure.expected}`, failure.observed);
+  for (const failure of result.failures) leaves.set(FAILED_PREFIX + failure.expected, failure.observed);
   for (const part of parts) flatten(part, result[part], leaves);
   for (const { event, count = 1 } of result.timeline) {
     const path = `timeline: ${event}`;

@@ -35,7 +35,7 @@ import {
 import { markOutcome } from '../../output/document/tone.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import { buildComparisonAnswer } from './compare-pair.ts';
-import type { Comparison, ValueDifference } from './differences.ts';
+import { type Comparison, FAILED_PREFIX, type ValueDifference } from './differences.ts';
 import type { SeedsVerdict } from './over-seeds.ts';
 import type { TraceRecord } from './parting.ts';
 import type { SetAnswer } from '../../analysis/result/answer.ts';
@@ -47,6 +47,7 @@ import { describeWhy } from '../../output/document/why.ts';
 const NEUTRAL = 'fault';
 const ROWS_MAX = 40;
 const RULES_MAX = 20;
+const HEADLINE_SETTINGS_MAX = 2;
 const VALUE_CHARACTERS_MAX = 40;
 const PATH_CHARACTERS_MAX = 60;
 const RECORD_CHARACTERS_MAX = 160;
@@ -116,6 +117,7 @@ export function describeComparison(
           ),
           details(
             { title: 'Result differences', summary: formatCounted(differences.length, 'metric') },
+            explainVerdicts(comparison),
             tabulateDifferences('Metric', differences),
           ),
         ),
@@ -203,10 +205,28 @@ export function describePairVerdict(comparison: Comparison, answer: SetAnswer): 
   };
 }
 
-function stateWinner({ same, only: side, better }: Comparison): string {
+/** Names the winner by its settings, if only a few differ. */
+function stateWinner({ same, only: side, better, scenario: settings }: Comparison): string {
   if (side !== null) return 'There is no run to compare with.';
   if (same) return 'The two runs are identical.';
-  return better === null ? 'Neither run is better.' : `Run ${better.toUpperCase()} is better.`;
+  if (better === null) return 'Neither run is better.';
+  const isNamed = settings.length > 0 && settings.length <= HEADLINE_SETTINGS_MAX;
+  if (!isNamed) return `Run ${better.toUpperCase()} is better.`;
+  const values = settings.map(
+    ({ path, [better]: value }) => `${path}: ${toExcerpt(String(value ?? 'unset'), VALUE_CHARACTERS_MAX)}`,
+  );
+  return `The run with ${values.join(' and ')} is better.`;
+}
+
+/** A scenario may expect the damage that it shows, so that the better run is the one that fails. */
+function explainVerdicts({ figures: differences }: Comparison): Blocks {
+  const failures = differences.flatMap(({ path, a, b }) =>
+    path.startsWith(FAILED_PREFIX) && (a === null || b === null)
+      ? `Only run ${a === null ? 'B' : 'A'} fails the check "${path.slice(FAILED_PREFIX.length)}" (observed ${formatValue(a ?? b)}).`
+      : [],
+  );
+  const meaning = 'The verdict says whether a run met the expectations of its file, not which run is better.';
+  return differences.some(({ path }) => path === 'verdict') && paragraph([meaning, ...failures].join(' '));
 }
 
 /** The short form has one verdict only: that of the answer. */

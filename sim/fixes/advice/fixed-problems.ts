@@ -20,8 +20,8 @@ import type { FixedProblems } from '../found-fix.ts';
 import type { Unworded } from '../../analysis/result/unworded.ts';
 
 /**
- * Compares the problems of the run as written with those after the fix. With `listsFixed`, the fixed ones are listed
- * too, for a fix whose steps have no figures at the user's traffic.
+ * Compares the problems of the run as written with those after the fix. With `listsFixed`, the gains are also
+ * stated as a whole, for a fix whose steps have no figures at the user's traffic.
  */
 export function compareFixed(
   written: AnalysedResult,
@@ -34,7 +34,7 @@ export function compareFixed(
   const gains = omitWaivedTimeouts(compareProblems(before, after).gains, scenario);
   const remaining = listRemainingProblems(before, after);
   const left = new Set(remaining.map(({ key }) => key));
-  const fixedProblems = listsFixed ? gains.filter(({ key }) => !left.has(key)) : [];
+  const fixedProblems = gains.filter(({ key }) => !left.has(key));
   const lead = before.find((problem) => problem.in_chain && needsAttention(problem));
   const unhelped = gains.some(({ key }) => key === lead?.key)
     ? undefined
@@ -49,7 +49,7 @@ export function compareFixed(
     (problem.kind !== 'wait' || problem.fails === true || !isQuick(problem)) &&
     (problem.kind !== 'parked' || !patch.some(onlyContains));
   return {
-    remaining: [...remaining, ...fixedProblems],
+    remaining: [...fixedProblems, ...remaining],
     overall: { gains: listsFixed ? gains : [], costs: listGrownProblems(before, after) },
     open: after.filter(isOpen).map((problem) => ({
       problem,

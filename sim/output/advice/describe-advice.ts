@@ -167,7 +167,7 @@ function describePatch(found: FoundAdvice, patch: TestedPatch): PreventiveAdvice
     ),
     claims,
     caveats: [
-      patch.isCutOff ? 'With the change, "settle" ends the run before the cluster has settled.' : '',
+      patch.isCutOff ? 'With the fix, "settle" ends the run before the cluster has settled.' : '',
       patch.isUnproven ? 'No other run of the fix could be made to its end.' : '',
       ...(onlyMoves ? describeRefused(found) : []),
       found.check ? '' : describeUnmet(patch.unmet.map((nth) => listWordedFailures(fixed)[nth]!)),
@@ -226,7 +226,7 @@ function describeUnconfirmed(services: readonly string[]): string {
 function describeUnmet(unmet: readonly Failure[]): string {
   return unmet.length === 0
     ? ''
-    : `With the change, the run still fails ${list(unmet.map(({ expected }) => `"${expected}"`))}.`;
+    : `With the fix, the run still fails ${list(unmet.map(({ expected }) => `"${expected}"`))}.`;
 }
 
 function describeNoFix(found: FoundAdvice, choice: Advice['choice']): PreventiveAdvice {

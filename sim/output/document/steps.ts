@@ -5,6 +5,9 @@ import type { WordedAction, WordedAdvice, WordedStep } from '../fix-text/worded-
 import { type Blocks, code, column, item, only, prose, table, tint, topic, IN_FULL } from './blocks.ts';
 import type { Block, Inline } from './document.ts';
 
+/** The name of the run with all advised steps, in every table, card and picture. */
+export const WITH_FIX = 'With the fix';
+
 interface StepOptions {
   /** Names the run of the figures, if the answer is about several. */
   readonly run?: string | undefined;
@@ -74,7 +77,7 @@ function describeResult({ rows }: WordedAdvice): Block {
   const hasFigures = rows.some(({ now }) => now !== '');
   const columns = [column('text'), column('number', 'now'), column('number', 'fixed')];
   return topic(
-    'With the fix',
+    WITH_FIX,
     hasFigures
       ? { ...table(columns, cells), isByMeasure: true }
       : rows.map(({ label }) => prose(`${label}.`)),
