@@ -13,9 +13,15 @@ export interface SelectableRun {
   readonly title: string;
   /** What is known without simulating it. */
   readonly verdict: string;
+  /** What the run itself will not show, such as the figures of other seeds. It stays beside the run. */
+  readonly note: string;
   readonly rerun: string;
   /** Without what all cells share. Null if a page cannot simulate it. */
   readonly opened: PageExperiment | null;
+}
+
+export function renderRunNote({ note }: SelectableRun): Html | false {
+  return note !== '' && html`<p class="run-note">${note}</p>`;
 }
 
 export function renderReportCommand({ rerun }: SelectableRun): Html {

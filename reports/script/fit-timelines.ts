@@ -4,11 +4,14 @@ import { alignRuns } from '../views/align-runs.ts';
 import type { ChartData } from '../views/chart-data.ts';
 import { stackRuns } from '../views/stack-runs.ts';
 import { ChartStack } from './chart-stack.ts';
-import { followViewKey, writeViewKey } from './view-keys.ts';
+import { followViewKey, readViewKey, writeViewKey } from './view-keys.ts';
 
-/** Replaces the fixed-width drawings of each run with one interactive drawing that fits the window. */
-export function fitTimelines(box: Element, runs: readonly ChartData[]): readonly ChartStack[] {
-  return fitParts(box, alignRuns(runs));
+/** Replaces the fixed-width drawings of a cell's run with one that fits the window. The address keeps its zoom. */
+export function fitSelectedRun(box: Element, run: ChartData): ChartStack {
+  const [stack] = fitParts(box, alignRuns([run]), (zoom) => writeViewKey('cell_zoom', formatZoom(zoom)));
+  const zoom = readViewKey('cell_zoom');
+  if (zoom !== undefined) stack!.showZoom(parseZoom(zoom));
+  return stack!;
 }
 
 /** The same for `renderStackedRuns`. A click on the lanes of a run selects it. The address keeps that, and the zoom. */
@@ -45,7 +48,7 @@ function parseZoom(text: string): TimeRange | null {
 function fitParts(
   box: Element,
   parts: readonly ChartData[],
-  onZoom?: (zoom: TimeRange | null) => void,
+  onZoom: (zoom: TimeRange | null) => void,
 ): readonly ChartStack[] {
   for (const other of box.querySelectorAll('.stack:not(.when-desktop)')) other.remove();
   const drawn = box.querySelectorAll<HTMLElement>('.stack');
@@ -54,7 +57,7 @@ function fitParts(
     return new ChartStack(drawn[nth]!, () => part, {
       zoomed: (zoom) => {
         stacks.forEach((each) => each.showZoom(zoom));
-        onZoom?.(zoom);
+        onZoom(zoom);
       },
       point: (us) => stacks.forEach((each) => each.showPointer(us)),
     });

@@ -1,10 +1,10 @@
 /** Shows the run behind a selected cell. A worker simulates it, so that the page need not carry every run. */
-import { type SelectableRun, renderReportCommand } from '../page/experiment.ts';
+import { type SelectableRun, renderReportCommand, renderRunNote } from '../page/experiment.ts';
 import type { RunView } from '../sketch/run-view.ts';
 import { element, fill, button, getById } from './dom.ts';
 import { trusted } from '../page/markup.ts';
 import { startPlay, unpackProgram } from './start-play.ts';
-import { fitTimelines } from './fit-timelines.ts';
+import { fitSelectedRun } from './fit-timelines.ts';
 
 const NOT_PLAYABLE = 'A page cannot simulate this scenario.';
 
@@ -26,7 +26,7 @@ export class RunPanel {
     const { title, verdict, opened } = run;
     const status = element('p', { role: 'status' }, opened === null ? NOT_PLAYABLE : 'Simulating…');
     const body = element('div', {}, element('p', {}, verdict), status);
-    fill(this.box, element('h2', {}, title), body, renderReportCommand(run));
+    fill(this.box, element('h2', {}, title), renderRunNote(run), body, renderReportCommand(run));
     if (opened === null) return;
     this.offerPlayground(run, shared);
     this.simulate(
@@ -34,7 +34,7 @@ export class RunPanel {
       (view) => {
         if (view === undefined) return fill(status, NOT_PLAYABLE);
         fill(body, trusted(view.markup));
-        fitTimelines(body, [view.sketch.timeline]);
+        fitSelectedRun(body, view.sketch.timeline);
       },
     );
   }

@@ -36,5 +36,6 @@ export function drawRunView(run: RunReport): RunView {
 export const RUN_PANEL_STYLE = `
 .run-panel{min-width:0;margin:0 0 14px;padding:10px 12px;border:1px solid var(--hairline);border-radius:8px;overflow-wrap:anywhere}
 .run-panel h2{margin:0 0 2px;font-size:14px;font-weight:400;letter-spacing:0;color:var(--muted)}
+.run-note{margin:2px 0 8px;padding:3px 8px;border-left:3px solid var(--hairline);background:var(--sunken);font-size:14px}
 .run-panel .prose{margin:0 0 8px}.run-panel .topic{margin:10px 0;font-size:15px}.run-panel .command{font-size:12px}
 `.replaceAll('\n', '');

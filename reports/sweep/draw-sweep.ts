@@ -27,7 +27,7 @@ import type { RunView } from '../sketch/run-view.ts';
 import { type Blocks, command, flatten } from '../../sim/output/document/blocks.ts';
 import { renderHtml } from '../page/render-html.ts';
 import { jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
-import { describeOtherSeeds } from '../../sim/output/sweep/other-seeds.ts';
+import { describeOtherSeeds, listSeeds } from '../../sim/output/sweep/other-seeds.ts';
 import { describeSeedEndings, summariseDrawnRun } from '../../sim/output/sweep/endings.ts';
 import { formatSomeRuns } from '../../sim/output/sweep/remarks.ts';
 
@@ -49,10 +49,12 @@ ${STACKED_RUNS_STYLE}${MAP_STYLE}${OTHER_RUNS_STYLE}${EACH_RUN_STYLE}
 /** The runs behind the cells of `selectShownMap`. */
 export interface MapRuns extends Pick<SweepPageData, 'runs' | 'sources' | 'selected'> {
   readonly view: RunView;
-  /** The runs of `selectDrawn`. */
-  readonly examples?: DrawnExamples;
+  /** The runs of the picture. */
+  readonly examples: DrawnExamples;
+  /** True if the page also draws them, one below the other. */
+  readonly isStacked: boolean;
   /** Null if the page is to have no script. */
-  readonly picture: string | null;
+  readonly picture: SweepPageData['picture'] | null;
 }
 
 /** `advice` goes below the map. `shown` is absent if no run ended. */
@@ -64,9 +66,9 @@ export async function drawSweep(
   const { cells } = report;
   const { first, more, constant } = chartSpreads(report);
   const seeds = chartSeedCloud(report);
-  const isScripted = typeof shown?.picture === 'string';
+  const isScripted = shown !== undefined && shown.picture !== null;
   const panel = shown && renderRunPanel(shown.runs[shown.selected]!, shown.view);
-  const examples = shown?.examples ?? [];
+  const examples = shown?.isStacked ? shown.examples : [];
   const figures = {
     timelines: examples.length > 0 && renderConfigurations(report, examples),
     map: cells.length > 1 && (await renderMapSection(report, advice, panel, examples.length, isScripted)),
@@ -100,7 +102,10 @@ export async function drawSweep(
 function renderConfigurations(report: SweepReport, examples: DrawnExamples): Html {
   const runs = examples.map(({ cell, sketch }) => {
     const { name, drawn, scorecards, drawnCommand = '' } = report.cells[cell]!;
-    const worse = describeOtherSeeds(drawn!.scorecard, scorecards, 'ends');
+    const worse = describeOtherSeeds(drawn!.scorecard, scorecards, {
+      omitted: 'ends',
+      seeds: listSeeds(report.cells[cell]!),
+    });
     return {
       title: name,
       result: summariseDrawnRun(drawn!),
@@ -165,9 +170,24 @@ function listWorstFigures(cell: SweepCell): readonly KeyFigure[] {
   );
 }
 
-function addScript({ view, picture, examples = [], ...rest }: MapRuns): Pick<Drawings, 'scripts' | 'data'> {
-  const stacked = examples.map(({ sketch }) => sketch.timeline);
-  const data: SweepPageData = { ...rest, stacked, timeline: view.sketch.timeline, picture: picture! };
+function addScript({
+  runs,
+  sources,
+  selected,
+  view,
+  picture,
+  examples,
+}: MapRuns): Pick<Drawings, 'scripts' | 'data'> {
+  // The picture of one configuration has the run of the panel.
+  const pictured = examples.flatMap(({ sketch }) => (sketch === view.sketch ? [] : sketch.timeline));
+  const data: SweepPageData = {
+    runs,
+    sources,
+    selected,
+    pictured,
+    timeline: view.sketch.timeline,
+    picture: picture!,
+  };
   return {
     scripts: { script: loadPageScript('several-runs'), playPage: loadPackedPlayPage() },
     data: [

@@ -9,13 +9,17 @@ import {
   classifyMapCell,
   listShownOutcomes,
   type MapOutcome,
+  type ScoredCell,
+  selectShownFigures,
 } from '../../sim/analysis/sweep/map-outcomes.ts';
 import { formatColumnHeading, formatMapCell, MAP_OUTCOMES } from '../../sim/output/sweep/map-outcomes.ts';
 import type { RowMarks } from '../../sim/output/sweep/map-rows.ts';
 import { summariseWorst } from '../../sim/output/scorecard/scorecard-words.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 
 const CHARACTER_EM = 0.62;
 const WHOLE_WORD_MAX = 7;
+const FONT_PX = 12;
 const TIGHT_FONT_PX = 10;
 
 function chooseColours(outcome: MapOutcome): Record<'ground' | 'text', ColourName> {
@@ -26,24 +30,33 @@ function chooseColours(outcome: MapOutcome): Record<'ground' | 'text', ColourNam
   return { ground: chooseTextColour(MAP_TONES[outcome]), text: 'page' };
 }
 
+/** As many of the worst figures as fit the width of the cell. */
+function summariseCell(cell: ScoredCell, widthPx: number): string {
+  const outcome = classifyMapCell(cell);
+  const { meaning } = MAP_OUTCOMES[outcome];
+  if (!cell) return meaning;
+  const [three, two, one] = [3, 2, 1].map((most) => summariseWorst(cell.scorecard, most) || meaning);
+  const texts = {
+    at_stake: [formatMapCell(cell, 'meaning'), `${formatNumber(cell.scorecard.atStake ?? 0)} at risk`],
+    clean: [...(one === meaning ? [] : [`${meaning}, ${one}`]), one!],
+    other: [three!, two!, one!],
+  }[outcome === 'at_stake' || outcome === 'clean' ? outcome : 'other'];
+  return texts.find(({ length }) => length * FONT_PX * CHARACTER_EM <= widthPx) ?? texts.at(-1)!;
+}
+
 /** The rectangles of the layer `cells` are in the order of rows, and then of columns. */
 export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, room: Room): TopLevelSpec {
   const hasLengths = columns.length > 1;
   const names = rows.map(({ label }, nth) => (marks[nth] ? `${marks[nth]}: ${label}` : label));
   const { frame, y } = layOutBands(names, room, { top: hasLengths ? 42 : 34, right: 4, bottom: 4 });
   const values = rows.flatMap(({ name, cells }, row) =>
-    cells.map((cell, column) => {
+    cells.map(selectShownFigures).map((cell, column) => {
       const outcome = classifyMapCell(cell);
-      const { meaning } = MAP_OUTCOMES[outcome];
-      const problems = cell && summariseWorst(cell.scorecard, room.isNarrow || outcome === 'clean' ? 1 : 3);
-      const figures =
-        problems && outcome === 'clean' && !room.isNarrow ? `${meaning}, ${problems}` : problems;
-      const inWords = outcome === 'at_stake' ? formatMapCell(cell, 'meaning') : figures || meaning;
-      const text = hasLengths ? formatMapCell(cell) : inWords;
+      const text = hasLengths ? formatMapCell(cell) : summariseCell(cell, frame.width);
       return { row, column, configuration: name, seconds: columns[column]!.seconds, outcome, text };
     }),
   );
-  const domain = [...listShownOutcomes(rows)];
+  const domain = [...new Set([...listShownOutcomes(rows), ...values.map(({ outcome }) => outcome)])];
   const paint = (part: 'ground' | 'text') =>
     ({
       field: 'outcome',
@@ -51,7 +64,7 @@ export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, r
       legend: null,
       scale: { domain, range: domain.map((each) => colour(chooseColours(each)[part])) },
     }) as const;
-  const fontSize = room.isNarrow && hasLengths ? 10 : 12;
+  const fontSize = room.isNarrow && hasLengths ? TIGHT_FONT_PX : FONT_PX;
   const longest = Math.max(...values.map(({ text }) => text.length));
   const isTight = hasLengths && longest * fontSize * CHARACTER_EM > frame.width / columns.length;
   // A word that is wider than its cell would run into its neighbours.

@@ -2,10 +2,11 @@
 import type { ShownMap } from './answer.ts';
 import { type Html, html, trusted } from '../page/markup.ts';
 import { chartMap } from './map-chart.ts';
+import { selectShownFigures } from '../../sim/analysis/sweep/map-outcomes.ts';
 import { drawSvg } from './vega.ts';
 import { NARROW } from './chart-style.ts';
 import { type RunView, RUN_PANEL_STYLE } from '../sketch/run-view.ts';
-import { type SelectableRun, renderReportCommand } from '../page/experiment.ts';
+import { type SelectableRun, renderReportCommand, renderRunNote } from '../page/experiment.ts';
 import {
   describeMapMethod,
   formatColumnHeading,
@@ -34,7 +35,7 @@ export async function renderMap({ map, marks }: ShownMap, isScripted: boolean): 
   const description = map.rows
     .map(
       ({ name, cells }) =>
-        `${name}: ${cells.map((cell, nth) => `${headings[nth]} ${formatMapCell(cell, 'meaning')}`).join(', ')}.`,
+        `${name}: ${cells.map((cell, nth) => `${headings[nth]} ${formatMapCell(selectShownFigures(cell), 'meaning')}`).join(', ')}.`,
     )
     .join(' ');
   const wide = await drawSvg(chartMap(map, marks, WIDE));
@@ -53,6 +54,7 @@ export async function renderMap({ map, marks }: ShownMap, isScripted: boolean): 
 export function renderRunPanel(run: SelectableRun, view: RunView): Html {
   return html`<div class="run-panel" id="selected-run">
     <h2>${run.title}</h2>
+    ${renderRunNote(run)}
     <div>${trusted(view.markup)}</div>
     ${renderReportCommand(run)}
   </div>`;

@@ -3,7 +3,8 @@ import type { SweepReport } from '../../sim/analysis/sweep/sweep.ts';
 import { chartMap } from './map-chart.ts';
 import { resolveColours } from '../picture/colours.ts';
 import { describeMapMethod, formatMapLegend } from '../../sim/output/sweep/map-outcomes.ts';
-import { mapWrittenRuns, markRows } from '../../sim/output/sweep/map-rows.ts';
+import { mapWrittenRuns } from '../../sim/output/sweep/map-rows.ts';
+import { markMapRows } from './answer.ts';
 
 const ROOM = { widthPx: 860, isNarrow: false };
 
@@ -15,7 +16,7 @@ export function formatMapSpecification(report: SweepReport): string {
     $schema: 'https://vega.github.io/schema/vega-lite/v6.json',
     description: `Simulated with Watership ${version}. ${[answer.sentence, ...answer.caveats].join(' ')}`,
     title: { text: names.join(', '), subtitle: [formatMapLegend(map), describeMapMethod(map)] },
-    ...chartMap(map, markRows(report), ROOM),
+    ...chartMap(map, markMapRows(report), ROOM),
     // The viewer may size the chart, because a browser can measure its texts.
     autosize: 'pad',
     padding: 8,

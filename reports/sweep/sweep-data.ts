@@ -1,5 +1,6 @@
 /** The data that the script of a sweep's page reads. Types only. */
 import type { SelectableRun } from '../page/experiment.ts';
+import type { CardsPictureWords } from '../picture/cards-picture.ts';
 import type { ChartData } from '../views/chart-data.ts';
 
 export interface SweepPageData {
@@ -10,10 +11,10 @@ export interface SweepPageData {
   /** The run that the page opens with, as an index into `runs`, and its timelines. */
   readonly selected: number;
   readonly timeline: ChartData;
-  /** The timelines of the configurations as written. */
-  readonly stacked: readonly ChartData[];
-  /** The SVG that "Copy picture" copies. */
-  readonly picture: string;
+  /** The timelines of the configurations as written, for the picture and the stack. Empty for one configuration. */
+  readonly pictured: readonly ChartData[];
+  /** The words of "Copy picture". */
+  readonly picture: CardsPictureWords;
 }
 
 interface MapRun extends SelectableRun {

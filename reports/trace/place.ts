@@ -37,7 +37,7 @@ export interface PageLocation {
   readonly more: ReadonlyMap<string, string>;
 }
 
-const KEYED = /^[a-z]+=/;
+const KEYED = /^[a-z_]+=/;
 
 /** Reads a fragment without its `#`. An invalid fragment gives a place without any values. */
 export function parsePlace(fragment: string): PageLocation {

@@ -55,6 +55,14 @@ export interface LengthCell {
   readonly scorecard: WorstScorecard;
   /** The worst of the runs, which a reader can open. Its figures may be smaller than those of the cell. */
   readonly run: RunOfMap;
+  /** Each run that ended. */
+  readonly runs: readonly SeededScorecard[];
+}
+
+export interface SeededScorecard {
+  /** Undefined if it is not known. */
+  readonly seed: number | undefined;
+  readonly scorecard: Scorecard;
 }
 
 export interface RunOfMap {

@@ -1,5 +1,5 @@
 /** What each cell of a map shows, such as a loss or a lasting partition, and how rows compare by that. */
-import type { LengthColumn, LengthMap, LengthRow } from '../result/length-map.ts';
+import type { LengthCell, LengthColumn, LengthMap, LengthRow } from '../result/length-map.ts';
 import type { AnyScorecard } from '../result/measured-run.ts';
 import { type ProblemKind, sortByProblem } from '../result/problem-order.ts';
 import { compareSeverity } from '../scorecard/run-order.ts';
@@ -132,4 +132,14 @@ export function findWorstColumn({ cells }: LengthRow): number | undefined {
 /** Returns the number of such messages, or whether the outcome applies if it counts none. */
 export function readMapOutcome(outcome: MapOutcome, scorecard: AnyScorecard): number | boolean {
   return OUTCOME_RULES[outcome].read(scorecard);
+}
+
+/**
+ * The figures that a page prints on a cell: those of the run that it opens. If another seed has a worse kind of outcome
+ * or did not finish, they are the worst of all seeds, so that the map never hides that.
+ */
+export function selectShownFigures(cell: LengthCell | null | undefined): ScoredCell {
+  if (!cell) return cell;
+  const [ofRun, ofAll] = [cell.run, cell].map((each) => rankMapOutcome(classifyMapCell(each)));
+  return ofRun === ofAll ? cell.run : cell;
 }

@@ -1,13 +1,14 @@
 /** The page and the picture of a matrix or of many seeds. Both repeat the runs that they draw. */
 import { toExperiment } from '../../../reports/page/experiment.ts';
 import { renderPage } from '../../../reports/page/render-page.ts';
-import { drawSweepPicture } from '../../../reports/sweep/sweep-picture.ts';
+import { describeSweepPicture, drawSweepPicture } from '../../../reports/sweep/sweep-picture.ts';
 import { type DrawnExamples, pickExamples } from '../../../reports/sweep/examples.ts';
 import type { ReportForm } from '../../../reports/write-report.ts';
 import { findWorstColumn } from '../../analysis/sweep/map-outcomes.ts';
 import { nameMapRun } from '../../output/sweep/map-outcomes.ts';
 import { hasWinner } from '../../analysis/sweep/judge-choice.ts';
-import { summariseMapRun } from '../../output/sweep/other-seeds.ts';
+import { describeBeyondRun } from '../../output/sweep/other-seeds.ts';
+import { summariseScorecards } from '../../output/scorecard/scorecard-words.ts';
 import type { LengthMap } from '../../analysis/result/length-map.ts';
 import type { SweepReport } from '../../analysis/sweep/sweep.ts';
 import type { FeatureOptions } from '../../runner/runner.ts';
@@ -38,7 +39,7 @@ async function sketchExamples(
   sets: readonly SeedSet[],
   options?: FeatureOptions,
 ): Promise<DrawnExamples> {
-  const examples = pickExamples(sweep);
+  const examples = pickExamples(sweep).toSorted((a, b) => a.cell - b.cell);
   const sketches = await sketchRuns(
     examples.map(({ cell, seed }) => ({ ...sets[cell]!.plan.scenario, seed })),
     options,
@@ -61,8 +62,8 @@ export async function renderSweepPage(
       sets.length === 1
         ? [{ ...pickExamples(sweep)[0]!, sketch: runs.view.sketch }]
         : await sketchExamples(sweep, sets, options);
-    const picture = form === 'scripted' ? drawSweepPicture(sweep, examples, concludeMatrix(sweep)) : null;
-    shown = { ...runs, picture, examples: isStacked ? examples : [] };
+    const picture = form === 'scripted' ? describeSweepPicture(sweep, examples, concludeMatrix(sweep)) : null;
+    shown = { ...runs, picture, examples, isStacked };
   }
   return renderPage(describeSweep(sweep), await drawSweep(sweep, describeBelowMap(sweep), shown));
 }
@@ -86,7 +87,7 @@ async function collectMapRuns(
   sweep: SweepReport,
   sets: readonly SeedSet[],
   options: FeatureOptions,
-): Promise<Omit<MapRuns, 'picture'> | undefined> {
+): Promise<Pick<MapRuns, 'runs' | 'sources' | 'selected' | 'view'> | undefined> {
   const { map, places } = selectShownMap(sweep);
   const telling = findNamedCell(map, sweep, places) ?? findTellingCell(map, sweep, places);
   if (telling === null) return undefined;
@@ -113,7 +114,8 @@ async function collectMapRuns(
     const isPlayable = Object.keys(listHandlerModules(scenario)).length === 0;
     return {
       title,
-      verdict: [...summariseMapRun(cell), ...(isPlayable ? [] : [cell.run.why])].join(' ').trimEnd(),
+      verdict: `${summariseScorecards([cell.run.scorecard])}. ${isPlayable ? '' : cell.run.why}`.trimEnd(),
+      note: describeBeyondRun(cell),
       rerun: cell.run.command,
       opened: isPlayable ? toExperiment(file, { ...source, text: '' }, cell.run.seed) : null,
       source: sources.indexOf(shared),

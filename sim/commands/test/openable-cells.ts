@@ -25,7 +25,9 @@ export function describeOpenableGrid(report: CaseReport, plan: PlannedSet): Open
     return {
       fault: formatFaultId(added),
       title: `When ${added.fault.words}`,
-      verdict: seeds > 1 ? `${verdict}, the worst of ${seeds} seeds. This run is seed ${seed}.` : verdict,
+      verdict,
+      note:
+        seeds > 1 ? `This run is seed ${seed}. The cell has the worst of ${seeds} seeds: ${verdict}.` : '',
       rerun: cell.replay,
       opened: isPlayable(plan) ? toExperiment(plan.file, source, seed) : null,
     };
@@ -51,7 +53,7 @@ export function describeOpenableRun({
   const { files, ...source } = redactCell(plan.scenario);
   const opened = toExperiment(plan.file, source, seed);
   return {
-    cells: [{ fault: '', title: `The run with seed ${seed}`, verdict: '', rerun, opened }],
+    cells: [{ fault: '', title: `The run with seed ${seed}`, verdict: '', note: '', rerun, opened }],
     worst: '',
     files,
   };

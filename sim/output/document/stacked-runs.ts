@@ -26,7 +26,9 @@ export function describeStackedRuns(all: readonly DrawnConfiguration[]): Blocks 
   const below = all.map(({ name, drawn, scorecards }, nth) => {
     const result = [strong(`${name}:`), { text: summariseDrawnRun(drawn) }];
     const seeds = describeSeedEndings(drawn, scorecards);
-    const others = [seeds, describeOtherSeeds(drawn.scorecard, scorecards, 'ends')].filter(Boolean);
+    const others = [seeds, describeOtherSeeds(drawn.scorecard, scorecards, { omitted: 'ends' })].filter(
+      Boolean,
+    );
     return {
       heading:
         scorecards.length > 1

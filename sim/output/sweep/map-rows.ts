@@ -1,8 +1,15 @@
 /** Sums up the runs of one configuration as a row of a map, and as a contender for the recommendation. */
-import type { LengthMap, LengthRow, LengthColumn, RunOfMap } from '../../analysis/result/length-map.ts';
+import type {
+  LengthMap,
+  LengthRow,
+  LengthColumn,
+  RunOfMap,
+  SeededScorecard,
+} from '../../analysis/result/length-map.ts';
 import type { SweepCell, SweepReport, Exposure } from '../../analysis/sweep/sweep.ts';
 import type { RankedRun } from '../../analysis/sweep/ranked-run.ts';
 import { compareSeverity, seriousColumns } from '../../analysis/scorecard/run-order.ts';
+import { listSeeds } from './other-seeds.ts';
 import { describePreference } from './recommendation-words.ts';
 import { EXPOSURES, weighStake } from '../../analysis/sweep/measures.ts';
 import { computeStatistics } from '../../analysis/sweep/statistics.ts';
@@ -20,7 +27,7 @@ export interface LengthSample {
 }
 
 interface ScoredSample extends Pick<LengthSample, 'seeds' | 'worst'> {
-  readonly runs: readonly Pick<RankedRun, 'scorecard'>[];
+  readonly runs: readonly SeededScorecard[];
 }
 
 /** A sample is undefined if its cell was not run. */
@@ -34,7 +41,7 @@ export function buildMapRow(
     if (worst === null) return null;
     const merged = mergeScorecards(runs.map(({ scorecard }) => scorecard));
     const isIncomplete = merged.isIncomplete || runs.length < seeds;
-    return { seeds, scorecard: { ...merged, isIncomplete }, run: worst };
+    return { seeds, scorecard: { ...merged, isIncomplete }, run: worst, runs: runs.map(({ seed, scorecard }) => ({ seed, scorecard })) };
   });
   // Endless waits are left out if other runs recover. They would hide what a tick time usually costs.
   const canRecover =
@@ -47,8 +54,23 @@ export function buildMapRow(
   return { ...names, outage, cells };
 }
 
-export function describeWrittenWorst({ worstRun, worstCommand, worstAnswer }: SweepCell): RunOfMap | null {
-  return worstRun && { ...worstRun, set: [], command: worstCommand, why: worstAnswer?.why ?? '' };
+/** As in every cell of a map, messages at stake weigh as lost. The drawn run has them, if it is not the worst. */
+export function describeWrittenWorst(cell: SweepCell): RunOfMap | null {
+  const { worstRun, worstCommand, worstAnswer, drawn, drawnCommand } = cell;
+  if (worstRun === null) return null;
+  if (
+    drawn &&
+    drawnCommand &&
+    compareSeverity(weighStake(drawn.scorecard), weighStake(worstRun.scorecard)) > 0
+  )
+    return {
+      seed: drawn.seed,
+      scorecard: drawn.scorecard,
+      set: [],
+      command: drawnCommand,
+      why: drawn.answer.why,
+    };
+  return { ...worstRun, set: [], command: worstCommand, why: worstAnswer?.why ?? '' };
 }
 
 /** A map with one column. */
@@ -57,7 +79,7 @@ export function mapWrittenRuns(cells: readonly SweepCell[]): LengthMap {
   const columns = [{ seconds: null, seeds, isWritten: true, isRanked: true, hasLightTraffic: false }];
   const rows = cells.map((cell) =>
     buildMapRow({ name: cell.name, label: cell.name, isFix: false }, [
-      { seeds, runs: cell.scorecards.map((scorecard) => ({ scorecard })), worst: describeWrittenWorst(cell) },
+      { seeds, runs: cell.scorecards.map((scorecard, nth) => ({ seed: listSeeds(cell)[nth], scorecard })), worst: describeWrittenWorst(cell) },
     ]),
   );
   return { fault: '', columns, rows };

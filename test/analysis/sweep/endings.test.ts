@@ -44,7 +44,9 @@ test('one seed in ten is not rare', () => {
 
 test('a rare ending is not drawn, but counted, and its size is stated', () => {
   const [rare, drawn] = createRuns({ lost: 1_200 }, PARTITIONED);
-  expect(describeOtherSeeds(drawn, [rare!, drawn!], 'ends')).toBe('Worse in other seeds: 1,200 lost');
+  expect(describeOtherSeeds(drawn, [rare!, drawn!], { omitted: 'ends' })).toBe(
+    'Worse in other seeds: 1,200 lost',
+  );
   expect(describeSeeds(20, { lost: 1_200 }, PARTITIONED, PARTITIONED)).toBe(
     'seed 2, the worst of 20 apart from rare endings: messages lost in 1, partitioned in 2, nothing lost or stuck in 17',
   );

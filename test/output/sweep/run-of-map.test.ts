@@ -1,9 +1,10 @@
 // A cell of a map has the worst figures of all seeds, and opens one run. The two must never be shown as one.
 import { expect, expectTypeOf, test } from 'vitest';
 import type { Scorecard, WorstScorecard } from '../../../sim/analysis/result/measured-run.ts';
+import { selectShownFigures } from '../../../sim/analysis/sweep/map-outcomes.ts';
 import { writeAnswer } from '../../../sim/output/document/json/write-answer.ts';
 import { buildMapRow } from '../../../sim/output/sweep/map-rows.ts';
-import { summariseMapRun } from '../../../sim/output/sweep/other-seeds.ts';
+import { describeBeyondRun } from '../../../sim/output/sweep/other-seeds.ts';
 import { createRuns } from '../../analysis/scorecard/create-runs.ts';
 import { sampleSweep } from '../../reports/sweep-sample.ts';
 
@@ -18,7 +19,7 @@ function buildRow(scorecards: readonly Scorecard[]) {
     set: [],
     command: 'run',
   };
-  const runs = scorecards.map((scorecard) => ({ scorecard }));
+  const runs = scorecards.map((scorecard, nth) => ({ seed: nth + 1, scorecard }));
   return buildMapRow({ name: 'ignore', label: 'ignore', isFix: false }, [
     { runs, seeds: COLUMN.seeds, worst },
   ]);
@@ -26,17 +27,30 @@ function buildRow(scorecards: readonly Scorecard[]) {
 
 test('the run of a cell has its own figures, and those of other seeds are named as such', () => {
   const [cell] = buildRow(createRuns({ stuck: 163 }, { lost: 76 })).cells;
-  const [own, others] = summariseMapRun(cell!);
-  expect(own).toMatch(/^76 lost\b/);
-  expect(own).not.toContain('163');
-  expect(others).toBe('Worse in other seeds: 163 stuck.');
+  expect(selectShownFigures(cell!)!.scorecard).toMatchObject({ lost: 76, stuck: 0 });
+  expect(describeBeyondRun(cell!)).toBe('Worse in other seeds: 163 stuck (seed 1).');
   expectTypeOf<WorstScorecard>().not.toExtend<Scorecard>();
 });
 
 test('a seed that could not run is not worse than the run of its cell', () => {
   const [cell] = buildRow(createRuns({ lost: 76 })).cells;
   expect(cell!.scorecard.isIncomplete).toBe(true);
-  expect(summariseMapRun(cell!)).toEqual([expect.stringMatching(/^76 lost\b/)]);
+  expect(describeBeyondRun(cell!)).toBe('');
+});
+
+test('messages at stake are named, in the run of the cell and in another seed', () => {
+  const [clean, lossy] = createRuns({}, { lost: 9 });
+  const atStake = { ...clean!, atStake: 66 };
+  const describe = (...runs: Scorecard[]): string => describeBeyondRun(buildRow(runs).cells[0]!);
+  expect(describe(clean!, atStake)).toMatch(/^In this run: 66 lost if the other side/);
+  expect(describe(atStake, lossy!)).toMatch(
+    /^Worse in other seeds: 66 lost if the other side.* \(seed 1\)\.$/,
+  );
+});
+
+test('a cell never hides a worse kind of outcome than its run has', () => {
+  const [cell] = buildRow(createRuns({ lost: 3 }, { stuck: 163 })).cells;
+  expect(selectShownFigures(cell!)!.scorecard.lost).toBe(3);
 });
 
 test('in JSON, a cell has the scorecard of all seeds and the command of the worst', () => {
