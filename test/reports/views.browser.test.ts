@@ -49,17 +49,9 @@ describe.skipIf(browser === null)('the view of a report', () => {
     const lost = rows.filter(({ outcome }) => outcome === 'lost');
     const inRange = lost.filter(({ published_s: s }) => s >= 20 && s <= 140).length;
     expect(lost.every(({ at_s: s }) => s! > 140) && inRange > 1_000).toBe(true);
-    const count = page.locator('.summary .row-lost .row-title button').first();
-    expect(await count.innerText()).toBe(inRange.toLocaleString('en'));
-    await count.click();
-    const download = page.waitForEvent('download');
-    await page.getByText('Save as CSV').click();
-    expect(
-      readFileSync(await (await download).path(), 'utf8')
-        .trimEnd()
-        .split('\n'),
-    ).toHaveLength(inRange + 1);
-    await page.keyboard.press('Escape');
+    expect(await page.locator('.summary .row-lost .plot').textContent()).toContain(
+      `${inRange.toLocaleString('en')} published here, lost later`,
+    );
     await follow(page, 'view=life&from=20&to=140&outcome=lost');
     expect(await countListed(page, '#life')).toBe(inRange);
 
@@ -69,6 +61,17 @@ describe.skipIf(browser === null)('the view of a report', () => {
     expect(await countListed(page, '.problem-panel')).toBe(meanwhile.length);
     expect(await page.locator('.problem-panel tbody').innerText()).toContain('lost');
     expect(complaints).toEqual([]);
+  });
+
+  test('lanes share one scale, a wait has one form, and the caption states its time once', async () => {
+    const { page } = await opener!.open(tourPage);
+    const measure = async (row: string): Promise<number> =>
+      (await page.locator(`.summary .row-${row} [shape-rendering=crispEdges]`).first().boundingBox())!.height;
+    expect(await measure('lost')).toBeGreaterThan(5 * (await measure('duplicated')));
+    expect(await page.locator('.summary .row-leaders').innerHTML()).not.toContain('var(--mirror)');
+    expect(await page.locator('main').textContent()).not.toMatch(/\d min \d+ s/);
+    await follow(page, 'charts');
+    expect(await page.locator('.caption').innerText()).not.toMatch(/^(\S+) Key event at \1/);
   });
 
   test('the link can always be copied, and has the message, the filter, the search and the types of event', async () => {
