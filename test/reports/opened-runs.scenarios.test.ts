@@ -17,7 +17,7 @@ import { STRATEGIES } from './sweep-sample.ts';
 
 /** The first run that a printed command makes. */
 async function rerun(command: string): Promise<RunResult> {
-  const words = command.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", ''));
+  const words = command.match(/'[^']*'|"[^"]*"|\S+/g)!.map((word) => word.replace(/^(['"])(.*)\1$/, '$2'));
   const results: RunResult[] = [];
   await perform([...words.slice(2), '--no-remedies'], {
     runner: (scenario, options) => {

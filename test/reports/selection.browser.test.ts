@@ -68,7 +68,9 @@ describe.skipIf(browser === null)('the figures of a page', () => {
     expect(new Set([lost.length, count('at_s'), count('at_s', 'published_s')]).size).toBe(3);
     const stack = page.locator('.summary');
     expect(await stack.locator('.row-lost .row-title b').innerText()).toBe(String(lost.length));
-    expect(await stack.locator('.row-lost .plot').textContent()).toMatch(new RegExp(`^\\s*${count('at_s')}\\D`));
+    expect(await stack.locator('.row-lost .plot').textContent()).toMatch(
+      new RegExp(`^\\s*${count('at_s')}\\D`),
+    );
     expect(await stack.locator('.zoom-note').innerText()).toMatch(/0:08 to 0:14.*whole run/);
     expect(await copyPicture(page)).toMatch(/Zoomed in from 0:08 to 0:14/);
 
@@ -109,7 +111,9 @@ describe.skipIf(browser === null)('the figures of a page', () => {
     await client.selectOption('mailer');
     const outcome = page.getByLabel('Outcome', { exact: true });
     expect(await outcome.locator(':checked').innerText()).toBe(`lost (${countLost('mailer')})`);
-    expect(await page.locator('#life .message-list small').first().innerText()).toBe(`${countLost('mailer')} rows`);
+    expect(await page.locator('#life .message-list small').first().innerText()).toBe(
+      `${countLost('mailer')} rows`,
+    );
 
     await follow(page, 'view=life&from=1&to=4&client=mailer');
     const ids = await page.locator('#life .found tbody code').allInnerTexts();
@@ -130,12 +134,12 @@ describe.skipIf(browser === null)('the figures of a page', () => {
     const request = { files: [fileWith('cells.yaml', text)], seeds: 3, remedies: false };
     const result = await runScenarios('run', request, { jobs: 1 }, { showsComparison: true });
     const { page, complaints } = await opener!.open((await result.report({ jobs: 1 }))!, {
-      fragment: 'zoom=5-9&cell=1&cell_zoom=4-8',
+      fragment: 'zoom=5-9&cell=3&cell_zoom=4-8',
     });
     const panel = page.locator('#selected-run');
     await panel.locator('.zoom-note', { hasText: '0:04 to 0:08' }).waitFor();
     expect((await panel.boundingBox())!.y).toBeLessThan(400);
-    expect(await panel.locator('.run-note').innerText()).toMatch(/lost if the other side|\(seed \d\)/);
+    expect(await panel.locator('.run-note').innerText()).toMatch(/^Worse in other seeds: .* \(seed \d\)/);
     const overhangs = await page.evaluate<
       number[]
     >(`[...document.querySelectorAll('.length-map .wide .mark-text.role-mark text')]
@@ -154,7 +158,9 @@ describe.skipIf(browser === null)('the figures of a page', () => {
     const text = `${SPLIT}matrix: { cluster_partition_handling: [ignore, pause_minority], chaos.0.for: [9s, 12s], policies.ha.definition.ha-sync-mode: [manual, automatic] }`;
     const page = await openCommand(['matrix', fileWith('cases.yaml', text), '--seeds', '1', '--no-remedies']);
     const ticks = await page
-      .locator('.first-screen table td, main > table td')
+      .locator('table.choices-tried')
+      .first()
+      .locator('td')
       .filter({ hasText: '✓' })
       .count();
     expect(ticks).toBeGreaterThan(2);
