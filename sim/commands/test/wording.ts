@@ -66,8 +66,9 @@ export function listShownFindings(report: CaseReport, details: boolean): readonl
 
 /** The commands for the failures of a case, beginning with the run that its summary explains. */
 export function listReplays({ story: summary, findings }: CaseReport): readonly string[] {
-  const ofSummary = summary?.replay ?? findings.find(({ seed }) => seed === summary?.seed)?.replay;
-  return [...new Set([ofSummary, ...findings.map(({ replay }) => replay)].flatMap((each) => each ?? []))];
+  return [
+    ...new Set([summary?.replay, ...findings.map(({ replay }) => replay)].flatMap((each) => each ?? [])),
+  ];
 }
 
 export function showFindings(file: FileReport, details: boolean): FileReport {

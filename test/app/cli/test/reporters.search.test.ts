@@ -53,20 +53,20 @@ describe('the reporter default', () => {
        ! wrong.yaml  cannot run
 
        FAILED  flaky.yaml [net_ticktime=8s]
-      LOST    2 of 100 confirmed messages were lost.
       flaky.yaml:4:15: expected published = 0, observed a<b>&"c' ]]>%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, -->\\ud800\\ (2 of 4 seeds, first in seed 2)
       4 |   messages: { published: 0, confirmed_lost: 0 }
         |               ^
+      LOST    2 of 100 confirmed messages were lost.
       flaky.yaml:4:29: expected confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)
       4 |   messages: { published: 0, confirmed_lost: 0 }
         |                             ^
       Rerun   npx watership run flaky.yaml --seed 2 --set net_ticktime=8s
 
        FAILED  flaky.yaml [net_ticktime=12s]
-      LOST    2 of 100 confirmed messages were lost.
       flaky.yaml:4:15: expected published = 0, observed a<b>&"c' ]]>%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, -->\\ud800\\ (2 of 4 seeds, first in seed 2)
       4 |   messages: { published: 0, confirmed_lost: 0 }
         |               ^
+      LOST    2 of 100 confirmed messages were lost.
       flaky.yaml:4:29: expected confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)
       4 |   messages: { published: 0, confirmed_lost: 0 }
         |                             ^
