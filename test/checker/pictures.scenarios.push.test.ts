@@ -2,7 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { chartWaits } from '../../reports/views/wait-bars.ts';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
-import { findCaption, findEntryAt, isWithin, type Replay, type ReplayNode } from '../../reports/replay/replay.ts';
+import {
+  findCaption,
+  findEntryAt,
+  isWithin,
+  type Replay,
+  type ReplayNode,
+} from '../../reports/replay/replay.ts';
 import { getRoleAt } from '../../reports/replay/node-words.ts';
 import type { QueueLane } from '../../sim/output/report-data/format/run-report.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';

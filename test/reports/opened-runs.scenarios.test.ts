@@ -62,9 +62,10 @@ test.each(Object.entries(MATRICES))('each cell has the figures of its run: %s', 
   const { values } = chartMap(map, marks, { widthPx: 2_000, isNarrow: false }).data as {
     values: { text: string }[];
   };
-  expect(runs.length).toBeGreaterThan(more ? 6 : 1);
+  expect(runs.filter(Boolean).length).toBeGreaterThan(more ? 6 : 1);
   for (const [nth, cell] of runs.entries()) {
-    const { title, verdict, note, rerun: command } = cell!;
+    if (cell === null) continue;
+    const { title, verdict, note, rerun: command } = cell;
     const run = await rerun(command);
     expect(title).toMatch(new RegExp(`seed ${run.seed}$`));
     expect(listFigures(run), title).toEqual(

@@ -10,7 +10,7 @@ import { describeVariation, type VariedRun } from '../run/index.ts';
 /** A seed of the scenario as it is written, a variation, an added fault, or null for the whole set of seeds. */
 type FindingRun = number | VariedRun | { readonly seed: number; readonly fault: string } | null;
 
-type FailedCheck = Pick<CheckedExpectation, 'path' | 'impliedBy' | 'column' | 'service'>;
+type WeighedCheck = Pick<CheckedExpectation, 'path' | 'impliedBy' | 'column' | 'service'>;
 
 export class CaseFindings {
   private readonly findings = new Map<string, TestFinding>();
@@ -52,7 +52,7 @@ export class CaseFindings {
    * `check` is absent for a failure that is no expectation, such as a step that never started. Returns true if the
    * failure takes the lead, so that its run is now the one to explain.
    */
-  addFailure(failure: Failure, check: FailedCheck | undefined, run: FindingRun): boolean {
+  addFailure(failure: Failure, check: WeighedCheck | undefined, run: FindingRun): boolean {
     const { line, expected, gap } = failure;
     const isVaried = typeof run === 'object' && run !== null && 'variation' in run;
     const message = formatFailureMessage(failure, isVaried ? ` ${describeVariation(run.variation)}` : '');
@@ -108,7 +108,7 @@ export class CaseFindings {
  * What the user wrote outweighs a default check, and among either a loss comes first. A run that a limit stopped, or
  * that a gap of the model leaves open, says least.
  */
-function weighFailure({ gap, limit }: Failure, check: FailedCheck | undefined): number {
+function weighFailure({ gap, limit }: Failure, check: WeighedCheck | undefined): number {
   if (isKnownGap(gap)) return 0;
   if (limit !== undefined) return 1;
   if (check === undefined || gap !== undefined) return 2;

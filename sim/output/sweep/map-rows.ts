@@ -41,7 +41,12 @@ export function buildMapRow(
     if (worst === null) return null;
     const merged = mergeScorecards(runs.map(({ scorecard }) => scorecard));
     const isIncomplete = merged.isIncomplete || runs.length < seeds;
-    return { seeds, scorecard: { ...merged, isIncomplete }, run: worst, runs: runs.map(({ seed, scorecard }) => ({ seed, scorecard })) };
+    return {
+      seeds,
+      scorecard: { ...merged, isIncomplete },
+      run: worst,
+      runs: runs.map(({ seed, scorecard }) => ({ seed, scorecard })),
+    };
   });
   // Endless waits are left out if other runs recover. They would hide what a tick time usually costs.
   const canRecover =
@@ -79,7 +84,11 @@ export function mapWrittenRuns(cells: readonly SweepCell[]): LengthMap {
   const columns = [{ seconds: null, seeds, isWritten: true, isRanked: true, hasLightTraffic: false }];
   const rows = cells.map((cell) =>
     buildMapRow({ name: cell.name, label: cell.name, isFix: false }, [
-      { seeds, runs: cell.scorecards.map((scorecard, nth) => ({ seed: listSeeds(cell)[nth], scorecard })), worst: describeWrittenWorst(cell) },
+      {
+        seeds,
+        runs: cell.scorecards.map((scorecard, nth) => ({ seed: listSeeds(cell)[nth], scorecard })),
+        worst: describeWrittenWorst(cell),
+      },
     ]),
   );
   return { fault: '', columns, rows };
