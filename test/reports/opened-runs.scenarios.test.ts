@@ -92,7 +92,7 @@ workloads:
   - { name: shop, publish: { routing_key: q, rate: 1/s, stop: 8s, confirms: true } }
   - { name: worker, consume: { queue: q, ack: auto, processing_time: 100ms } }
   - { name: stray, publish: { routing_key: nowhere, rate: 1/s, stop: 3s, mandatory: true } }
-chaos: [{ at: 3500ms, kill: worker, for: 100ms }]
+chaos: [{ at: 3500ms, restart_client: worker, grace: 0s, downtime: 100ms }]
 seeds: 2
 expect: { lost: 0 }
 `;
