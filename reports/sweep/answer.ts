@@ -5,7 +5,6 @@ import type { DrawnConfiguration } from '../../sim/output/document/stacked-runs.
 import { ROWS_MAX } from './label.ts';
 import type { LengthMap } from '../../sim/analysis/result/length-map.ts';
 import { findDrawnChoice, selectDrawnOnMap } from '../../sim/analysis/sweep/contest.ts';
-import { judgeCases } from '../../sim/output/comparison/answer-of-cases.ts';
 import { mapWrittenRuns, markRows, type RowMarks } from '../../sim/output/sweep/map-rows.ts';
 
 export interface Compared {
@@ -75,16 +74,6 @@ function putRepeatsLast(ranked: readonly number[], cells: readonly SweepCell[]):
   return [...new Set([...ranked.filter((_, at) => drawings.indexOf(drawings[at]!) === at), ...ranked])];
 }
 
-/** With several cases, the map marks the same configurations as the table of cases. */
-export function markMapRows(report: SweepReport): RowMarks {
-  const cases = judgeCases(report);
-  if (cases === undefined || report.isWithheld) return markRows(report);
-  const best = cases.flatMap(({ choice, winners }) =>
-    winners.length > 0 ? [choice.cell, ...choice.equals] : [],
-  );
-  return report.cells.map((_, nth) => (best.includes(nth) ? 'best' : undefined));
-}
-
 export interface ShownMap {
   readonly map: LengthMap;
   /** For each row of `map`, its place in the whole map. */
@@ -96,7 +85,7 @@ export interface ShownMap {
 export function selectShownMap(report: SweepReport): ShownMap {
   const whole = report.answer.length_map ?? mapWrittenRuns(report.cells);
   const { order } = selectCompared(report);
-  const marks = markMapRows(report);
+  const marks = markRows(report);
   const kept = new Set([...order.slice(0, ROWS_MAX), report.recommendations[0]?.cell, report.worst[0]?.cell]);
   const places = [...whole.rows.keys()].filter((nth) => kept.has(nth) || whole.rows[nth]!.isFix);
   const map = { ...whole, rows: places.map((nth) => whole.rows[nth]!) };

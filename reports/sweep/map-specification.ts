@@ -3,8 +3,7 @@ import type { SweepReport } from '../../sim/analysis/sweep/sweep.ts';
 import { chartMap } from './map-chart.ts';
 import { resolveColours } from '../picture/colours.ts';
 import { describeMapMethod, formatMapLegend } from '../../sim/output/sweep/map-outcomes.ts';
-import { mapWrittenRuns } from '../../sim/output/sweep/map-rows.ts';
-import { markMapRows } from './answer.ts';
+import { mapWrittenRuns, markRows } from '../../sim/output/sweep/map-rows.ts';
 
 const ROOM = { widthPx: 860, isNarrow: false };
 
@@ -16,7 +15,7 @@ export function formatMapSpecification(report: SweepReport): string {
     $schema: 'https://vega.github.io/schema/vega-lite/v6.json',
     description: `Simulated with Watership ${version}. ${[answer.sentence, ...answer.caveats].join(' ')}`,
     title: { text: names.join(', '), subtitle: [formatMapLegend(map), describeMapMethod(map)] },
-    ...chartMap(map, markMapRows(report), ROOM),
+    ...chartMap(map, markRows(report), ROOM),
     // The viewer may size the chart, because a browser can measure its texts.
     autosize: 'pad',
     padding: 8,

@@ -68,7 +68,7 @@ test.each(Object.entries(MATRICES))('each cell has the figures of its run: %s', 
     const { title, verdict, note, rerun: command } = cell;
     const run = await rerun(command);
     expect(title).toMatch(new RegExp(`seed ${run.seed}$`));
-    expect(listFigures(run), title).toEqual(
+    expect(listFigures(run)).toEqual(
       expect.arrayContaining([...values[nth]!.text.split(', '), ...verdict.slice(0, -1).split(', ')]),
     );
     if (classifyMapCell(run) === 'at_stake') expect(note).toContain(formatMapCell(run, 'meaning'));
@@ -76,7 +76,7 @@ test.each(Object.entries(MATRICES))('each cell has the figures of its run: %s', 
     for (const part of worse?.split('; ') ?? []) {
       const [, figures, seed] = /^(.*) \(seed (\d+)\)$/.exec(part)!;
       const other = await rerun(command.replace(/--seed \d+/, `--seed ${seed}`));
-      expect(listFigures(other), title).toEqual(expect.arrayContaining(figures!.split(', ')));
+      expect(listFigures(other)).toEqual(expect.arrayContaining(figures!.split(', ')));
     }
   }
 });
@@ -130,12 +130,12 @@ test.each(Object.entries(SUITES))('each failure explains and opens its own run: 
     const run = await rerun(command!);
     const failure = run.failures.find(({ expected }) => leading.test(expected))!;
     const stated = `xpected ${failure.expected}, observed ${String(failure.observed)}`;
-    for (const text of [section, entries[nth]!]) {
-      expect(text.indexOf(stated), text).toBe(text.indexOf('xpected '));
-      expect(text.indexOf(run.answer.why.replaceAll('"', '').slice(0, 30)), text).toBeGreaterThan(
+    for (const text of [section, entries[nth]!].map((each) => each.replaceAll('"', ''))) {
+      expect(text.indexOf(stated)).toBe(text.indexOf('xpected '));
+      expect(text.indexOf(run.answer.why.replaceAll('"', '').slice(0, 30))).toBeGreaterThan(
         text.indexOf(stated),
       );
-      expect(text.replaceAll('"', '')).toContain(run.answer.sentence.replaceAll('"', ''));
+      expect(text).toContain(run.answer.sentence.replaceAll('"', ''));
     }
     const [, packed] = new RegExp(`id="run-${nth + 1}">([^<]*)`).exec(page)!;
     expect(gunzipSync(Buffer.from(packed!, 'base64')).toString()).toContain(run.trace_hash);

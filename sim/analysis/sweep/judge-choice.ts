@@ -14,7 +14,7 @@ import {
 } from './map-outcomes.ts';
 import { countRunsWith, countUnfinishedRuns, missesDetection } from './measures.ts';
 import { listOwnCriticalFindings } from './risk-order.ts';
-import type { Recommendation, SweepCell } from './sweep.ts';
+import type { Recommendation, SweepCell, SweepReport } from './sweep.ts';
 
 export interface MappedFacts {
   readonly map: LengthMap;
@@ -111,4 +111,10 @@ export function rateChoices({ recommendations, cells, mapped }: RankedCells): Ra
     chosen.some((nth) => mayDoWorse(nth, { cells, mapped }))
     ? 'unsure'
     : 'good';
+}
+
+export function toRankedCells(report: SweepReport): RankedCells {
+  const { cells, recommendations, answer, contenders = cells } = report;
+  const { length_map: map } = answer;
+  return { cells, recommendations, mapped: map && { map, contenders } };
 }

@@ -5,7 +5,7 @@ import type { Recommendation, SweepCell, SweepReport } from '../../analysis/swee
 import { formatCounted, formatNumber, list } from '../../text/phrases.ts';
 import type { SetConclusion } from './answer-of-sweep.ts';
 import { adviseChoice, labelWinners, stateChoice } from './choice-words.ts';
-import { isConclusive, type RankedCells } from '../../analysis/sweep/judge-choice.ts';
+import { isConclusive, toRankedCells } from '../../analysis/sweep/judge-choice.ts';
 import { nameCase, nameWithinCase } from './case-names.ts';
 
 export interface JudgedCase {
@@ -36,12 +36,6 @@ export function judgeCases(report: SweepReport): readonly JudgedCase[] | undefin
     judged.length * judged[0]!.cells.length === cells.length &&
     new Set(judged.map((each) => JSON.stringify(each.cells.map(({ name }) => name)))).size === 1;
   return isGrid ? judged : undefined;
-}
-
-function toRankedCells(report: SweepReport): RankedCells {
-  const { cells, recommendations, answer, contenders = cells } = report;
-  const { length_map: map } = answer;
-  return { cells, recommendations, mapped: map && { map, contenders } };
 }
 
 /** What people read first. The report's answer concludes on its first case, and this on all of them. */

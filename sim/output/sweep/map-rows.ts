@@ -15,7 +15,7 @@ import { EXPOSURES, weighStake } from '../../analysis/sweep/measures.ts';
 import { computeStatistics } from '../../analysis/sweep/statistics.ts';
 import { pickLongerOutage } from '../../analysis/result/key-metrics.ts';
 import { mergeScorecards, hasProblem, type ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
-import { hasWinner } from '../../analysis/sweep/judge-choice.ts';
+import { hasWinner, isConclusive, toRankedCells } from '../../analysis/sweep/judge-choice.ts';
 
 /** The seeds of one configuration with one length. */
 export interface LengthSample {
@@ -154,9 +154,15 @@ export function isInconclusive(sweep: SweepReport): boolean {
   );
 }
 
-/** A draw has no best row, but may have one to prefer. */
+/** A draw has no best row, but may have one to prefer. Several cases have the winners that their table ticks. */
 export function markRows(sweep: SweepReport): RowMarks {
   const { recommendations, cells, isOverruled } = sweep;
+  if (recommendations.length > 1 && !sweep.isWithheld) {
+    const winners = recommendations
+      .filter((choice) => isConclusive(choice, toRankedCells(sweep)))
+      .flatMap(({ cell, equals }) => [cell, ...equals]);
+    return cells.map((_, nth) => (winners.includes(nth) ? 'best' : undefined));
+  }
   if (isInconclusive(sweep)) return cells.map(() => undefined);
   return cells.map((_, nth) => {
     const choice = recommendations.find(({ cell, equals }) => cell === nth || equals.includes(nth));

@@ -47,7 +47,7 @@ export function describeBeyondRun({ run, runs }: LengthCell): string {
   const riskiest = stakes.indexOf(Math.max(...stakes));
   const isRiskier = stakes[riskiest]! > Math.max(run.scorecard.lost, readStake(run.scorecard));
   const worse: readonly WorseFigure[] = [
-    ...(isRiskier ? [[formatMapCell(runs[riskiest]!, 'meaning'), riskiest] as const] : []),
+    ...(isRiskier ? [[formatMapCell(runs[riskiest], 'meaning'), riskiest] as const] : []),
     ...listWorseFigures(run.scorecard, all),
   ];
   const sentences = [

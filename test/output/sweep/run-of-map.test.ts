@@ -27,7 +27,7 @@ function buildRow(scorecards: readonly Scorecard[]) {
 
 test('the run of a cell has its own figures, and those of other seeds are named as such', () => {
   const [cell] = buildRow(createRuns({ stuck: 163 }, { lost: 76 })).cells;
-  expect(selectShownFigures(cell!)!.scorecard).toMatchObject({ lost: 76, stuck: 0 });
+  expect(selectShownFigures(cell)!.scorecard).toMatchObject({ lost: 76, stuck: 0 });
   expect(describeBeyondRun(cell!)).toBe('Worse in other seeds: 163 stuck (seed 1).');
   expectTypeOf<WorstScorecard>().not.toExtend<Scorecard>();
 });
@@ -50,7 +50,7 @@ test('messages at stake are named, in the run of the cell and in another seed', 
 
 test('a cell never hides a worse kind of outcome than its run has', () => {
   const [cell] = buildRow(createRuns({ lost: 3 }, { stuck: 163 })).cells;
-  expect(selectShownFigures(cell!)!.scorecard.lost).toBe(3);
+  expect(selectShownFigures(cell)!.scorecard.lost).toBe(3);
 });
 
 test('in JSON, a cell has the scorecard of all seeds and the command of the worst', () => {
