@@ -15,6 +15,7 @@ import type { Journal } from '../../../kernel/journal.ts';
 import { rules } from '../../../catalog/rules/registry.ts';
 import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { FactLog } from '../cluster/fact.ts';
+import { findBinStartUs } from './time-bins.ts';
 
 /** Kinds of decisions, named after their records. `taken_again`: `copy_taken` of a copy that was delivered before. */
 export type DecisionKind =
@@ -141,6 +142,8 @@ interface Decided {
   readonly details?: { readonly [Name in keyof DecisionDetails]?: number };
   readonly basis?: number;
   readonly state?: number;
+  /** True for rare records whose messages have no other time. They only share an entry within one bin. */
+  readonly keepsTime?: boolean;
 }
 
 const NO_DETAILS: DecisionDetails = {
@@ -191,7 +194,9 @@ export class Decisions {
     const { details, basis = NO_DECISION, state = 0 } = record;
     const names = details === undefined ? '' : Object.values(details).join();
     const isFull = this.list.length >= DECISIONS_MAX;
-    const when = isFull ? '' : `${because} ${this.history.latest}`;
+    const when = isFull
+      ? ''
+      : `${because} ${this.history.latest} ${record.keepsTime ? findBinStartUs(timeUs, []) : ''}`;
     const key = `${kind} ${node} ${queue} ${names} ${rule} ${basis} ${state} ${when}`;
     return getOrInsert(this.indexes, key, () =>
       this.list.push({

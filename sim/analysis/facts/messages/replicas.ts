@@ -199,7 +199,11 @@ function watchFinishing(journal: Journal, accounts: Accounts, history: History):
         : NO_DECISION;
       const because = handOut?.interruption ?? decisions.at(requeue)?.because ?? NO_RECORD;
       const details = handOut?.details;
-      copies.endDecisions.set(sequence, decisions.add('finished', { timeUs, node, queue, because, details }));
+      const keepsTime = !hasFlag(copyFlags, CopyFlag.autoAck);
+      copies.endDecisions.set(
+        sequence,
+        decisions.add('finished', { timeUs, node, queue, because, details, keepsTime }),
+      );
     }
     const finished =
       copies.removedByLeader(sequence, copyFlags, copies.queue.getSlot(node)) |
