@@ -32,7 +32,9 @@ export interface RunListener {
   onPlan?(plan: RunPlan): void;
   /** Whether the fix for a set with this verdict would be shown. If not, the search is skipped. */
   showsFix?(set: SeedSet, verdict: Verdict): boolean;
-  /** The only run has ended, and the search for its fix is about to start. It waits for the listener. */
+  /** The only run has ended. The reruns that confirm its blame follow, and then the search for its fix. */
+  onFirstRun?(set: SeedSet, run: ScenarioRun): void;
+  /** The blame of the only run is known, and the search for its fix is about to start. It waits for the listener. */
   onSearchForFix?(set: SeedSet, run: ScenarioRun, isFixKnown: boolean): void | Promise<void>;
   /** A run that ends badly has its plan. Not called if the whole answer is in the cache. */
   onRecovery?(plan: RecoveryPlan, run: ScenarioRun): void;
@@ -107,6 +109,7 @@ export class SetRunner {
       for (const each of held) {
         const { set, run } = each;
         const note = (found: FurtherFindings): void => void (each.findings = { ...each.findings, ...found });
+        if (remedies) this.listener.onFirstRun?.(set, describeRun(run));
         if (known === null) {
           if (remedies) note({ blame: yield* findBlame(set.plan.scenario, run) });
           answers.keep(stage, set.plan, each);

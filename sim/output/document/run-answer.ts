@@ -41,10 +41,12 @@ interface IncidentView {
 }
 
 /** The part of the answer that does not depend on the search for a fix: the headline, the timeline and "Why". */
-export function describeIncident(
-  result: RunResult,
-  { name, omitsLanes, omitsUntraced }: IncidentView = {},
-): Blocks {
+export function describeIncident(result: RunResult, view: IncidentView = {}): Blocks {
+  return [describeWhatHappened(result, view), describeReasons(result, view)];
+}
+
+/** The headline and the timeline, which no rerun changes. */
+export function describeWhatHappened(result: RunResult, { name, omitsLanes }: IncidentView = {}): Blocks {
   const { answer, services } = result;
   const lanes = omitsLanes ? undefined : result.lanes;
   const verdict = describeHeadline(result);
@@ -52,7 +54,6 @@ export function describeIncident(
   return [
     { ...verdict, text: (lanes && answer.statements[0]?.beside_lanes) ?? text },
     lanes && { kind: 'lanes', lanes, services },
-    describeReasons(result, { omitsUntraced }),
   ];
 }
 

@@ -15,6 +15,7 @@ import {
   buildRunDocument,
   describeRunHead,
   describeRunRecovery,
+  describeRunWhy,
 } from '../../../commands/run/documents/run.ts';
 import { describeRunbook } from '../../../commands/run/documents/runbook.ts';
 import {
@@ -65,6 +66,7 @@ export class RunPrinter {
   };
   private names: readonly string[] = [];
   private isHeadPrinted = false;
+  private isWhyPrinted = false;
   private isRecoveryPrinted = false;
   private isSummaryPrinted = false;
   private readonly statedGuesses = new Set<string>();
@@ -82,7 +84,8 @@ export class RunPrinter {
       const isWritten = report !== null || patch !== null;
       return plan.seeds > 1 ? !json && !quiet : !quiet || json || isWritten || verdict !== 'passed';
     },
-    onSearchForFix: (set, run) => this.printHead(set, run),
+    onFirstRun: (set, run) => this.printHead(set, run),
+    onSearchForFix: (_, run) => this.printWhy(run),
     onRecovery: (plan, { result }) => {
       if (!this.isHeadPrinted) return;
       printOut(this.terminal, describeRunRecovery(plan, result), { continues: true });
@@ -203,7 +206,7 @@ export class RunPrinter {
     this.terminal.err(printScenarioError(error, { colour: wantsColour(this.terminal.paintErr) }));
   }
 
-  /** Prints the verdict and the cause of the only run, so that the user can read them while fixes are tested. */
+  /** Prints the verdict and the lanes of the only run, so that the user can read them during the reruns. */
   private printHead({ plan, hasOwnExpectations }: SeedSet, run: ScenarioRun): void {
     const { kind, json, quiet, form } = this.options;
     if (kind !== 'run' || json || quiet || form !== null) return;
@@ -212,6 +215,13 @@ export class RunPrinter {
     const acceptance = describeAcceptingLines([alone]);
     printOut(this.terminal, describeRunHead(run.result, plan.file, alone.setFailures(), acceptance));
     this.isHeadPrinted = true;
+  }
+
+  /** Prints the cause below them, so that the user can read it while fixes are tested. */
+  private printWhy({ result }: ScenarioRun): void {
+    if (!this.isHeadPrinted) return;
+    printOut(this.terminal, describeRunWhy(result), { continues: true });
+    this.isWhyPrinted = true;
   }
 
   private printSet(set: SeedSet): void {
@@ -260,6 +270,7 @@ export class RunPrinter {
       notJudged: set.notJudged(),
       writesFiles: (report ?? patch ?? picture ?? trace) !== null,
       omitsHead: this.isHeadPrinted,
+      omitsWhy: this.isWhyPrinted,
       omitsRecovery: this.isRecoveryPrinted,
       acceptance: isOnlyRun && describeAcceptingLines([set]),
       pass: isOnlyRun && describePassedCheck(set),

@@ -16,7 +16,7 @@ import {
 import type { Document } from '../../../output/document/document.ts';
 import { describeWorseRun, pointToNext } from '../../../output/document/first-screen.ts';
 import { describeRecovery, describeRunbook } from '../../../output/document/recovery.ts';
-import { describeConclusion, describeIncident } from '../../../output/document/run-answer.ts';
+import { describeConclusion, describeReasons, describeWhatHappened } from '../../../output/document/run-answer.ts';
 import {
   announceFailure,
   describeNotJudged,
@@ -32,8 +32,10 @@ export interface RunDocumentOptions extends RunSetting {
   readonly writesFiles: boolean;
   /** A command for `Next`, if there is no patch to save. */
   readonly nextCommand?: string;
-  /** True if `describeRunHead` was printed before the search for a fix. */
+  /** True if `describeRunHead` was printed before the reruns. */
   readonly omitsHead?: boolean;
+  /** True if `describeRunWhy` was printed before the search for a fix. */
+  readonly omitsWhy?: boolean;
   /** The same for `describeRunRecovery`. */
   readonly omitsRecovery?: boolean;
   /** The line that would accept a failed check. */
@@ -42,7 +44,7 @@ export interface RunDocumentOptions extends RunSetting {
   readonly pass?: Blocks;
 }
 
-/** What no trial changes: failed expectations and the line that accepts them, the headline, the timeline and why. */
+/** What the first run decides: failed expectations and the line that accepts them, the headline and the timeline. */
 export function describeRunHead(
   result: RunResult,
   file: string,
@@ -52,15 +54,24 @@ export function describeRunHead(
   const failures = omitRepetitions([...listRunFailures(result), ...setFailures]).map((each) =>
     announceFailure(each, file),
   );
-  const shown = shortenTexts({ answer: result.answer, lanes: result.lanes }, Object.keys(result.nodes));
   return [
     keepFirst(failures, FAILURES_MAX),
     only(TERMINAL, acceptance),
-    describeIncident({ ...result, ...shown }),
+    describeWhatHappened(shortenNodeNames(result)),
   ];
 }
 
-/** Follows the head directly, because it is known long before the fix. */
+/** Reruns can clear a fault, so this waits for them. */
+export function describeRunWhy(result: RunResult): Blocks {
+  return describeReasons(shortenNodeNames(result));
+}
+
+function shortenNodeNames(result: RunResult): RunResult {
+  const { answer, lanes, nodes } = result;
+  return { ...result, ...shortenTexts({ answer, lanes }, Object.keys(nodes)) };
+}
+
+/** Follows "Why" directly, because it is known long before the fix. */
 export function describeRunRecovery(plan: RecoveryPlan | undefined, { nodes }: RunResult): Blocks {
   return plan && describeRecovery(shortenTexts(plan, Object.keys(nodes)));
 }
@@ -75,6 +86,7 @@ export function buildRunDocument(run: ScenarioRun, options: RunDocumentOptions):
     blocks: flatten(
       firstScreen(
         !omitsHead && describeRunHead(result, file, setFailures, options.acceptance),
+        !options.omitsWhy && describeRunWhy(result),
         !options.omitsRecovery && describeRunRecovery(result.answer.do_this?.first_step, result),
         describeWorseRun(answer),
         describeConclusion({ ...result, answer }, { omitsRecovery: true }),
