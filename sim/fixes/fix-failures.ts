@@ -19,6 +19,7 @@ import { createExtender } from './large-clusters/extend-edits.ts';
 import { SafetyGate } from './safety/safety-gate.ts';
 import type { FixSearchOptions } from './search-request.ts';
 import {
+  joinSteps,
   type ScenarioRunner,
   type Steps,
   type Trial,
@@ -28,6 +29,10 @@ import {
 } from './trials/trials.ts';
 import type { AnalysedRounds } from '../runs/analysed-rounds.ts';
 import type { FoundAdvice } from './found-fix.ts';
+import type { StandardPractice } from '../catalog/rules/practices.ts';
+import { changesCheck } from '../scenario/settings/check-keys.ts';
+import { extendFaultsTo } from './candidates/extend-faults.ts';
+import { choosePrecautions } from './precautions.ts';
 import { makeCaseSubject } from './trials/case-subject.ts';
 
 export interface JudgedFailure<Run> {
@@ -38,6 +43,8 @@ export interface JudgedFailure<Run> {
   readonly stage: (fixed: Scenario) => Scenario | null;
   /** Lists the scorecard columns in which the run fails. A null entry is a failure without a column. */
   readonly judge: (fixed: Scenario, run: Run) => readonly (ScorecardColumn | null)[];
+  /** Lists the practices that lessen what `judge` leaves out, because no setting prevents it. */
+  readonly listLessening?: (fixed: Scenario, run: Run) => readonly StandardPractice[];
 }
 
 export interface FailuresToFix<Run> extends Pick<FixSearchOptions, 'undo' | 'effort' | 'listFindings'> {
@@ -50,6 +57,8 @@ export interface FailuresToFix<Run> extends Pick<FixSearchOptions, 'undo' | 'eff
   readonly passed: readonly JudgedFailure<Run>[];
   /** If true, values that are the user's to choose count towards passing. */
   readonly allowsChoices: boolean;
+  /** Counts the risks of a setup that fail the caller's check without a run. */
+  readonly countRisks?: ((fixed: Scenario) => number) | undefined;
   readonly command?: ScenarioRunner['command'];
 }
 
@@ -97,7 +106,16 @@ export function* fixFailures<Run extends TriedRun>(
   const all = { limits, cases: [own, ...others], isBatch: true };
   const chooser = new StepChooser(searcher, { hardens: true });
   yield* perform(chooser.meet([{ limits, cases: [own] }, all]));
-  const choosing = new StepChooser(searcher, { base: chooser.plan, offer: listChoices });
+  const left = yield* perform(joinSteps(all.cases.map((each) => searcher.run(chooser.plan, each))));
+  const lessening = [...failed, ...passed].flatMap(({ listLessening }, nth) => {
+    const trial = left[nth];
+    return (trial && listLessening?.(applyEdits(trial.edits)!, wholeRuns.get(trial.run.result)!)) ?? [];
+  });
+  const goal = { lessening, countRisks: request.countRisks ?? (() => 0), applyEdits };
+  const precautions = yield* perform(choosePrecautions(searcher, chooser.plan, all.cases, goal));
+  const steps = [...chooser.steps, ...precautions.map((move) => ({ moves: [move] }))];
+  const plan = [...chooser.plan, ...precautions];
+  const choosing = new StepChooser(searcher, { base: plan, offer: listChoices });
   if (allowsChoices) yield* perform(choosing.meet([all]));
   if (choosing.plan.length === 0) return null;
   const cases = {
@@ -113,12 +131,12 @@ export function* fixFailures<Run extends TriedRun>(
     searcher,
     cases,
     limits,
-    steps: chooser.steps,
+    steps,
     choices: choosing.steps,
     hardening: null,
   };
   return {
-    edits: omitFaults(searcher.complete(chooser.plan)),
+    edits: omitFaults(searcher.complete(plan)),
     listParts: () => perform(listSafeParts(fix)),
     advise: () => perform(adviseOnFix({ fix, scenario: worst, run, runner: { command }, options: {} })),
   };
@@ -133,7 +151,7 @@ function* runOnce(scenario: Scenario): Steps<TriedRun | null> {
 function omitFaults(edits: Edits): Edits {
   return edits.map((edit) => ({
     ...edit,
-    changes: edit.changes.filter(({ path }) => !/^chaos\b/.test(path)),
+    changes: edit.changes.filter(({ path }) => !changesCheck(path)),
   }));
 }
 
@@ -144,7 +162,12 @@ function createFixer(scenario: Scenario, staged: Trial): (edits: Edits) => Scena
   const extend = isGrouped ? createExtender(staged, { scenario, run: staged.run }) : (edits: Edits) => edits;
   return (edits) =>
     getOrInsert(scenarioCache, identifyEdits(edits), () =>
-      tryIfValid(() => reread(scenario, listChanges(omitFaults(extend(edits))))),
+      tryIfValid(() => {
+        const changes = listChanges(omitFaults(extend(edits)));
+        const fixed = reread(scenario, changes);
+        const ofFaults = extendFaultsTo(fixed, scenario);
+        return ofFaults.length === 0 ? fixed : reread(scenario, [...changes, ...ofFaults]);
+      }),
     );
 }
 

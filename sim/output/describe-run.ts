@@ -36,7 +36,7 @@ export interface FurtherFindings {
   readonly writtenFault?: Parameters<typeof listWrittenFaultCaveats>[0][number];
   /** For the run of one added fault: what has failed its cell, and the hazards that the scenario accepts. */
   readonly cell?: { readonly failure?: CellFocus | undefined; readonly accepted?: readonly string[] };
-  /** For such a run: the fix for all failed cells of its grid, in place of its own advice. */
+  /** With `survives`: the fix for the whole check, in place of the run's own advice. */
   readonly gridAdvice?: Advice | null | undefined;
   /** For a served cluster: the real clients that connected, and what nobody can know about each. */
   readonly realClients?: readonly { readonly caveats: Iterable<string> }[];

@@ -3,6 +3,7 @@
  * other damage.
  */
 import type { CitedHazard } from '../../catalog/rules/hazard-id.ts';
+import type { StandardPractice } from '../../catalog/rules/practices.ts';
 import type { MeasuredWaitCause } from '../result/wait-cause.ts';
 import type { ScorecardColumn } from '../scorecard/scorecard.ts';
 import { outlastsClients } from '../causes/waits/client-endings.ts';
@@ -28,11 +29,14 @@ interface UnavoidableHazard {
   readonly explains?: (damage: LastingDamage, run: RunWithProblems) => boolean;
   /** The cause of the losses that accepting this hazard allows. If absent, no loss is allowed. */
   readonly lossCause?: CitedHazard;
+  /** The practice with which it does less damage to messages, or none. */
+  readonly lessenedBy?: StandardPractice;
 }
 
 export const unavoidableHazards: Readonly<Record<UnavoidableHazardName, UnavoidableHazard>> = {
   mnesia_split_brain: {
     explains: (damage, run) => isUnhandledSplit(damage) || isStrandedBySplit(damage, run),
+    lessenedBy: 'quorum_queue',
   },
   stalled_quorum_consumer: {
     explains: (damage) => hasOnlyCauses(damage, ['deliveriesLost']),
@@ -46,6 +50,7 @@ export const unavoidableHazards: Readonly<Record<UnavoidableHazardName, Unavoida
   },
   mirror_confirms_before_pause: {
     lossCause: 'HAZ-90',
+    lessenedBy: 'quorum_queue',
   },
 };
 

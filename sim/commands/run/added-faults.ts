@@ -3,7 +3,19 @@ import type { AsyncFeature } from '../../runner/rounds.ts';
 import type { FeatureOptions, Session } from '../../runner/runner.ts';
 import type { LoadedFile } from '../../inputs/scenario-files.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { assessCoverage, formatFaultId, planCell, runGrids, SurvivalCheck } from '../survival/index.ts';
+import type { Advice } from '../../analysis/result/answer.ts';
+import type { RiskFinder } from '../../runs/setup-risks.ts';
+import {
+  assessCoverage,
+  extendAdviceToGrid,
+  formatFaultId,
+  loadGridSearch,
+  planCell,
+  runGrids,
+  type SetupEvidence,
+  SurvivalCheck,
+  toSetupEvidence,
+} from '../survival/index.ts';
 import type { RunPlan } from './plan.ts';
 import { repeatForReport } from './repeat-for-report.ts';
 import { listSurvivalFailures, type SeedSet } from './seed-set.ts';
@@ -30,23 +42,50 @@ export function planAddedFault(
   return { files, plans: planRuns(files, seeds).map((plan) => ({ ...plan, ...cells.get(plan.scenario) })) };
 }
 
-/** Gives each set that expects `survives` its check. */
+/** Gives each set that expects `survives` its check, unless `made` has it already. */
 export async function* checkSurvival(
   sets: readonly SeedSet[],
   session: Session,
   rerun: (set: SeedSet, seed: number, file?: string, fault?: string) => string,
+  made: ReadonlyMap<SeedSet, SurvivalCheck> = new Map(),
 ): AsyncFeature<void> {
   const findRisks = await session.loadRules?.();
   const owners = new Map<SurvivalCheck, SeedSet>();
   for (const set of sets) {
     if (set.setup === null || set.plan.scenario.expect?.survival === undefined) continue;
-    set.survival = new SurvivalCheck(set.plan);
-    set.survival.coverage = assessCoverage(set.plan.scenario, set.setup, findRisks);
-    owners.set(set.survival, set);
+    set.survival = made.get(set) ?? createCheck(set.plan, set.setup, findRisks);
+    if (!made.has(set)) owners.set(set.survival, set);
   }
   yield* runGrids([...owners.keys()], (check, { seed, fault }, file) =>
     rerun(owners.get(check)!, seed, file, fault),
   );
+}
+
+function createCheck(
+  plan: PlannedSet,
+  setup: SetupEvidence,
+  findRisks: RiskFinder | undefined,
+): SurvivalCheck {
+  return Object.assign(new SurvivalCheck(plan), {
+    coverage: assessCoverage(plan.scenario, setup, findRisks),
+  });
+}
+
+/** Runs the grid of a set's only run, and extends the advice of that run to the whole check. */
+export async function* adviseOnWholeCheck(
+  set: SeedSet,
+  run: ScenarioRun,
+  session: Session,
+  rerun: RunPlan['rerun'],
+): AsyncFeature<{ readonly check: SurvivalCheck; readonly advice: Advice | null }> {
+  const findRisks = await session.loadRules?.();
+  const check = createCheck(set.plan, toSetupEvidence(run), findRisks);
+  yield* runGrids([check], (_, { seed, fault }, file) => rerun(set, seed, file, fault));
+  const { do_this: own } = run.result.answer;
+  const { extendFixToGrid } = await loadGridSearch();
+  // The `set` of a repair has the steps of a recovery.
+  const fix = yield* extendFixToGrid(check, (own?.kind !== 'repair' && own?.set) || [], run, { findRisks });
+  return { check, advice: fix ? extendAdviceToGrid(own, fix) : own };
 }
 
 interface PageRun {

@@ -8,8 +8,8 @@ import type { SearchGoalName } from '../../fixes/search/goals.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { dropReport, type FurtherFindings } from '../../output/describe-run.ts';
 
-/** How far a run has been worked out: as simulated, with its blame confirmed, or with its fix. */
-export type AnswerStage = 'simulated' | 'blamed' | 'fixed';
+/** How far a run has been worked out: as simulated, with its blame, with its fix, or with the fix for its grid. */
+export type AnswerStage = 'simulated' | 'blamed' | 'fixed' | 'extended';
 
 /** A run, and what a command has found out about it so far. Its answer does not have these findings yet. */
 export interface InvestigatedRun {
@@ -60,7 +60,7 @@ export class KnownAnswers {
 
   /** A scenario holds its text, its overrides and the texts of its imports. Answers quote the name of its file. */
   private createKey(stage: AnswerStage | 'trials', { file, scenario }: AnsweredSet, seed: number): unknown {
-    return [stage, file, scenario, seed, stage === 'fixed' && this.goal];
+    return [stage, file, scenario, seed, (stage === 'fixed' || stage === 'extended') && this.goal];
   }
 
   /** The user's own code can depend on anything. */

@@ -20,6 +20,8 @@ import { findBlame } from './check-blame.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { applyFindings, describeRun, type FurtherFindings } from '../../output/describe-run.ts';
 import { describeWrittenFault } from '../../runs/fault-lengths.ts';
+import type { SurvivalCheck } from '../survival/index.ts';
+import { adviseOnWholeCheck } from './added-faults.ts';
 import { listSettingRisks } from './setting-risks.ts';
 
 /** The events that let the command line print results as they arrive. A listener that throws ends the feature. */
@@ -64,6 +66,8 @@ export class SetRunner {
   readonly brokenAsWritten: BrokenRun[] = [];
   /** The first set that did not pass, or else the first. Only it keeps its run. */
   shown: SeedSet | null = null;
+  /** The grid of the only run, if its advice has needed it. */
+  readonly grids = new Map<SeedSet, SurvivalCheck>();
   private failed = 0;
   private brokenTrial: BrokenTrial | null = null;
 
@@ -116,6 +120,7 @@ export class SetRunner {
         }
         note({ settingRisks: await listSettingRisks(run, set.plan.scenario, session) });
         if (remedies) note(await this.findFix(each, set));
+        note(yield* this.extendFix(each, set));
         note(await this.surveyQueues(each, set));
       }
     } finally {
@@ -214,6 +219,20 @@ export class SetRunner {
     if (goal !== 'hardening') this.answers.keepTrials(plan, run.result.seed, madeTrials);
     this.answers.keep('fixed', plan, { run, findings: { ...findings, search } });
     return { search };
+  }
+
+  /** With `survives`, the advice and its patch are for the whole check. */
+  private async *extendFix({ run, findings }: InvestigatedRun, set: SeedSet): AsyncFeature<FurtherFindings> {
+    const { answers, session, plan } = this;
+    const { verdict, seed } = run.result;
+    const hasGrid = set.plan.scenario.expect?.survival !== undefined;
+    if (!hasGrid || findings.search === undefined || verdict === 'unknown') return {};
+    const known = answers.recall('extended', set.plan, seed);
+    if (known !== null) return known.findings;
+    const { check, advice } = yield* adviseOnWholeCheck(set, describeRun(run, findings), session, plan.rerun);
+    this.grids.set(set, check);
+    answers.keep('extended', set.plan, { run, findings: { gridAdvice: advice } });
+    return { gridAdvice: advice };
   }
 
   private async surveyQueues({ run, findings }: InvestigatedRun, set: SeedSet): Promise<FurtherFindings> {

@@ -126,7 +126,7 @@ export function runScenarios(
           })
         : { sweep: null, brokenInMap: [] as readonly BrokenRun[] };
     if (plan.sets.some((set) => set.plan.scenario.expect?.survival))
-      yield* checkSurvival(plan.sets, session, plan.rerun);
+      yield* checkSurvival(plan.sets, session, plan.rerun, runner.grids);
     const shown = getShownRun(plan, runner, request.remedies, session, answers);
     const isOfMany = kind !== 'run' || plan.isComparison;
     const drawPicture = async (own?: FeatureOptions): Promise<string | null> => {
@@ -268,8 +268,9 @@ function getShownRun(
       goal: answers.goal,
       remedies: remedies && known === null,
     });
-    // A single run that is repeated for its page has the same queues at risk.
-    return describeRun(run, { ...known?.findings, queueRisks: first.result.queue_risks });
+    // A single run that is repeated for its page has the same queues at risk, and the same fix for its grid.
+    const { gridAdvice } = first.basis.findings;
+    return describeRun(run, { ...known?.findings, gridAdvice, queueRisks: first.result.queue_risks });
   };
   const load = async (options?: FeatureOptions): Promise<ScenarioRun> => {
     const run = isWorse || first.report === null ? await repeat(options) : first;

@@ -90,6 +90,16 @@ export function listForbiddenGaps(coverage: CheckCoverage | null): readonly Cove
   return coverage?.gaps.filter(({ allowed }) => !allowed) ?? [];
 }
 
+/** The findings of the rules that fail `survives`. */
+export function listFailingRisks(
+  scenario: Scenario,
+  setup: SetupRisks | null | undefined,
+): readonly SetupRisk[] {
+  return (setup?.risks ?? []).filter(
+    ({ failsSurvives, gaps }) => failsSurvives && !gaps.every((gap) => isAllowed(scenario, gap)),
+  );
+}
+
 const GAPS_IN_NOTE_MAX = 2;
 
 /** The bindings and settings that did nothing, for a check without `survives`. Null if there are none. */

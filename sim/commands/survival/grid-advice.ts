@@ -1,55 +1,147 @@
-/** Words the fix for the failed cells of `survives`, and which of them it makes pass. */
+/** Words the fix for a scenario with `survives`: what still fails with it, what would pass, and what it fixes. */
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { GridCell } from './grid-cell.ts';
-import type { GridFix, JudgedFix } from './grid-fix.ts';
-import { adviseOnHazard } from '../../output/words/unavoidable-hazards.ts';
-import { describePrevention } from '../../output/advice/describe-advice.ts';
-import { formatCounted, list, listFew } from '../../text/phrases.ts';
+import type { GridFix } from './grid-fix.ts';
+import { adviseOnHazard, describeWayOut } from '../../output/words/unavoidable-hazards.ts';
+import { describePrevention, putRecoveryFirst } from '../../output/advice/describe-advice.ts';
+import { formatCounted, formatShortList, list } from '../../text/phrases.ts';
 import { formatFaultId } from '../../faults/selections/survives.ts';
 import { unavoidableHazards } from '../../analysis/problems/unavoidable-hazards.ts';
+import type { UnavoidableHazardName } from '../../scenario/results.ts';
+import { findRelease } from '../../scenario/series.ts';
+import { changesCheck } from '../../scenario/settings/check-keys.ts';
+import { cellVerdicts } from './cell-state.ts';
+import { listFailingRisks, listForbiddenGaps } from './coverage.ts';
+import { isAvoidable } from './grid-failures.ts';
+import type { PatchedCheck } from './patched-check.ts';
+import { describeRiskFixes } from './risk-fixes.ts';
+import type { SurvivalCheck } from './survival-check.ts';
 
-/** `coverage` says how the failed cells fare with the change. With `isCoverageCaveat`, so does the first caveat. */
+const NAMED_CELLS_MAX = 6;
+
+/** The advice for the grid alone. With `isCoverageCaveat`, its first caveat says how many failed cells it fixes. */
 export function describeGridFix(fix: GridFix, { isCoverageCaveat = false } = {}): Advice {
-  switch (fix.kind) {
-    case 'found':
-      return describePrevention(fix.advice, {
-        coverage: describeJudgement(fix.judged),
-        isCaveat: isCoverageCaveat,
-      });
-    case 'unavoidable':
-      return adviseOnHazards(fix);
-    case 'none':
-      return toUntestedAdvice('No change was found with which a failed cell passes.');
-  }
+  if (fix.kind !== 'found')
+    return { sentence: adviseWithoutFix(fix.check), gain: '', price: '', lines: [], command: '' };
+  const ofFailures = {
+    coverage: describeFixedCells(fix),
+    isCaveat: isCoverageCaveat && fix.check.failedCells.length > 0,
+  };
+  // What fails is stated once, for the whole check.
+  const patch = fix.advice.patch && { ...fix.advice.patch, ...fix.patch, unmet: [] };
+  const advice = describePrevention({ ...fix.advice, patch }, ofFailures);
+  const { step_table: table } = advice;
+  return {
+    ...advice,
+    // The steps quote only one run, so they do not open by saying that the fix fails there.
+    ...(table && { step_table: { ...table, unhelped: undefined } }),
+    still_failing: describeStillFailing(fix.patched, advice),
+  };
 }
 
-function adviseOnHazards({ hazards, release }: Extract<GridFix, { kind: 'unavoidable' }>): Advice {
-  const sentences = hazards.map((name) => adviseOnHazard(name, release));
+/** The advice for a run of the scenario as written, whose own search has led to `own`. */
+export function extendAdviceToGrid(own: Advice | null, fix: GridFix): Advice {
+  if (fix.kind === 'kept')
+    return addRemarks(
+      { ...own!, still_failing: describeStillFailing(fix.patched, own!) },
+      describeFixedCells(fix),
+    );
+  const ofGrid = describeGridFix(fix);
+  if (fix.kind === 'none')
+    return own === null || own.sentence === '' || own.kind === 'no_change'
+      ? ofGrid
+      : { ...own, still_failing: [ofGrid.sentence] };
+  const figures =
+    fix.fault === null ? '' : `Unless they name another run, the figures are for the fault ${fix.fault}.`;
+  const advice = addRemarks(ofGrid, describeFixedCells(fix), figures);
+  return own?.first_step ? putRecoveryFirst(own.first_step, advice, advice.sentence) : advice;
+}
+
+function addRemarks(advice: Advice, ...sentences: readonly string[]): Advice {
+  const { step_table: table } = advice;
+  const remarks = [...sentences.filter((text) => text !== ''), ...(table?.remarks ?? [])];
+  return table ? { ...advice, step_table: { ...table, remarks } } : advice;
+}
+
+/** Empty if no cell has failed. */
+export function describeFixedCells(fix: GridFix): string {
+  const failed = fix.check.failedCells;
+  if (fix.kind === 'none' || failed.length === 0) return '';
+  const open = listOpenCells(fix.patched.check).map(nameCell);
+  const fixed = failed.filter((cell) => !open.includes(nameCell(cell))).length;
+  const cells = `the ${failed.length === 1 ? 'failed cell' : formatCounted(failed.length, 'failed cell')}`;
+  if (fixed === failed.length) return `This fixes ${cells}.`;
+  return fixed === 0 ? `This does not fix ${cells}.` : `This fixes ${fixed} of ${cells}.`;
+}
+
+function adviseWithoutFix(check: SurvivalCheck): string {
+  const isUnfixed = check.failedCells.some(isAvoidable);
+  const hazards = isUnfixed ? [] : listHazards(check);
+  const release = findRelease(check.plan.scenario);
+  return [
+    ...(isUnfixed ? ['No change was found with which a failed cell passes.'] : []),
+    ...adviseOnGaps(check),
+    ...hazards.map((name) => adviseOnHazard(name, release)),
+    ...offerAcceptance(hazards),
+  ].join(' ');
+}
+
+/** Empty if the patched file passes. */
+function describeStillFailing(
+  { check, failedRuns, accepting }: PatchedCheck,
+  { step_table: table }: Advice,
+): readonly string[] {
+  const open = listOpenCells(check);
+  const gaps = listForbiddenGaps(check.coverage);
+  const risks = listFailingRisks(check.plan.scenario, check.coverage?.setup);
+  const kinds = [...new Set(risks.map(({ kind }) => kind))];
+  const failing = [
+    open.length > 0 && `in ${formatShortList(open.map(nameCell), NAMED_CELLS_MAX)}`,
+    failedRuns > 0 && `in ${formatCounted(failedRuns, 'run')} of the scenario as written`,
+    kinds.length > 0 && `on the ${kinds.length === 1 ? 'risk' : 'risks'} ${list(kinds)}`,
+    gaps.length > 0 && kinds.length === 0 && 'on a gap that no run shows',
+  ].filter((text) => text !== false);
+  if (failing.length === 0) return [];
+  const hasOperatorStep = table?.rows.some(({ parts }) =>
+    parts.some(({ changes }) => changes.every(changesCheck)),
+  );
+  const fix = hasOperatorStep === true ? 'the patch alone' : 'these steps';
+  const hazards = listHazards(check);
+  const release = findRelease(check.plan.scenario);
+  const needsLimits = failedRuns > 0 || open.some((cell) => cell.failures.length === 0 || isAvoidable(cell));
+  const ofHazards = hazards.map((name) => `No setting prevents ${name}. ${describeWayOut(name, release)}`);
+  const ofRest = accepting && `It would pass with: ${accepting.line} ${accepting.warning ?? ''}`.trim();
+  return [
+    `With ${fix}, the check fails ${failing.join(', and ')}.`,
+    ...adviseOnGaps(check),
+    [...ofHazards, ...(needsLimits ? [] : offerAcceptance(hazards))].join(' '),
+    (needsLimits && ofRest) || '',
+  ].filter((text) => text !== '');
+}
+
+/** The fix of each failing risk, and the sentence of each gap that no rule has found. */
+function adviseOnGaps({ plan, coverage }: SurvivalCheck): readonly string[] {
+  const risks = listFailingRisks(plan.scenario, coverage?.setup).filter(({ fix }) => fix !== null);
+  const advised = new Set(risks.flatMap(({ gaps }) => gaps.map(({ subject }) => subject)));
+  const others = listForbiddenGaps(coverage).filter(({ subject }) => !advised.has(subject));
+  return [...describeRiskFixes(risks), ...new Set(others.map(({ sentence }) => sentence))];
+}
+
+function offerAcceptance(hazards: readonly UnavoidableHazardName[]): readonly string[] {
   const allowsLoss = hazards.some((name) => unavoidableHazards[name].lossCause !== undefined);
   const purpose = allowsLoss ? 'To allow these lost messages' : 'To live with it';
-  return toUntestedAdvice(`${sentences.join(' ')} ${purpose}, expect "accept: [${hazards.join(', ')}]".`);
+  return hazards.length === 0 ? [] : [`${purpose}, expect "accept: [${hazards.join(', ')}]".`];
 }
 
-function toUntestedAdvice(sentence: string): Advice {
-  return { sentence, gain: '', price: '', lines: [], command: '' };
+function listHazards({ failedCells }: SurvivalCheck): readonly UnavoidableHazardName[] {
+  return [...new Set(failedCells.flatMap(({ failures }) => failures.flatMap(({ hazards }) => hazards)))];
 }
 
-export function describeJudgement({ failedCount, remaining, unavoidable, hazards }: JudgedFix): string {
-  const cells = `the ${failedCount === 1 ? 'failed cell' : formatCounted(failedCount, 'failed cell')}`;
-  const failing = [...remaining, ...unavoidable];
-  if (failing.length === 0) return `This fixes ${cells}.`;
-  const judgement =
-    failing.length === failedCount
-      ? `This does not fix ${cells}.`
-      : `This fixes ${failedCount - failing.length} of ${cells}, but not ${nameCells(failing)}.`;
-  if (hazards.length === 0) return judgement;
-  const where = remaining.length === 0 || unavoidable.length === 0 ? '' : ` in ${nameCells(unavoidable)}`;
-  return `${judgement} No setting prevents ${list(hazards)}${where}. To live with that, expect "accept: [${hazards.join(', ')}]".`;
+/** The cells that fail, the worst first, and those that prove nothing. */
+function listOpenCells({ cells, failedCells }: SurvivalCheck): readonly GridCell[] {
+  return [...failedCells, ...cells.filter(({ outcome }) => cellVerdicts[outcome.state] === 'unknown')];
 }
 
-function nameCells(cells: readonly GridCell[]): string {
-  return listFew(
-    cells.map(({ added }) => formatFaultId(added)),
-    'cells',
-  );
+function nameCell({ added }: GridCell): string {
+  return formatFaultId(added);
 }

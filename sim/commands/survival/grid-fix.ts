@@ -1,161 +1,135 @@
-/** Searches for the fewest changes with which the failed cells pass, and finds out which of them do. */
-import { parse } from 'yaml';
-import type { FoundAdvice, FoundFix } from '../../fixes/found-fix.ts';
-import type { AsyncFeature, Rounds } from '../../runner/rounds.ts';
-import { tryIfValid } from '../../fixes/edits/change.ts';
-import { createReader } from '../../fixes/edits/reread.ts';
-import type { UnavoidableHazardName } from '../../scenario/results.ts';
-import { parseOverride } from '../../scenario/settings/overrides.ts';
-import { formatFaultId } from '../../faults/selections/survives.ts';
-import { findWorstFailure } from './failure-order.ts';
-import type { GridCell } from './grid-cell.ts';
-import { SurvivalCheck } from './survival-check.ts';
-import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
-import { findRelease } from '../../scenario/series.ts';
-import { type GridSearchOptions, listGridFailures } from './grid-failures.ts';
+/** Searches for the fewest changes with which a scenario passes `survives`, and runs its check with them. */
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
-import type { Scenario } from '../../scenario/model.ts';
-import type { FixForFailures, JudgedFailure } from '../../fixes/fix-failures.ts';
+import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
+import { formatFaultId } from '../../faults/selections/survives.ts';
+import { isAboutFailover, listMissingParts } from '../../fixes/candidates/standard-setup.ts';
+import { fixFailures, type JudgedFailure } from '../../fixes/fix-failures.ts';
+import type { FoundAdvice, TestedPatch } from '../../fixes/found-fix.ts';
+import { createPatch } from '../../fixes/patch-file/patch.ts';
+import { selectPatchable } from '../../fixes/patch-file/patchable.ts';
+import { showPatch } from '../../fixes/patch-file/show-patch.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
+import type { Rounds } from '../../runner/rounds.ts';
+import { listFailingRisks, listForbiddenGaps } from './coverage.ts';
+import { type GridSearchOptions, isAvoidable, listGridFailures, listLessening } from './grid-failures.ts';
+import { checkPatch, KnownCellRuns, type PatchedCheck } from './patched-check.ts';
+import type { SurvivalCheck } from './survival-check.ts';
 
-export interface JudgedFix {
-  /** The number of cells that fail without the fix. */
-  readonly failedCount: number;
-  /** With the fix. */
-  readonly scenario: Scenario;
-  /** The cells that still fail for a reason that the setup could avoid, the worst first. */
-  readonly remaining: readonly GridCell[];
-  /** The other cells that still fail, which only `accept` makes pass. */
-  readonly unavoidable: readonly GridCell[];
-  /** What fails besides. */
-  readonly hazards: readonly UnavoidableHazardName[];
+interface FoundGridFix {
+  readonly kind: 'found';
+  readonly advice: FoundAdvice;
+  readonly patched: PatchedCheck;
+  /** The cell whose run the steps quote; null for the scenario as written. */
+  readonly fault: string | null;
+  /** For the user's file, whereas that of `advice` may be for the scenario of a cell. */
+  readonly patch: Pick<TestedPatch, 'set' | 'diff'>;
 }
 
-export type GridFix =
-  | { readonly kind: 'found'; readonly advice: FoundAdvice; readonly judged: JudgedFix }
-  /** Another setting would only change the odds of these hazards. */
-  | {
-      readonly kind: 'unavoidable';
-      readonly hazards: readonly UnavoidableHazardName[];
-      readonly release: ReturnType<typeof findRelease>;
-    }
-  /** No change makes a failed cell pass. */
-  | { readonly kind: 'none' };
+export type GridFix = { readonly check: SurvivalCheck } & (
+  | FoundGridFix
+  /** The fix of the run as written is the best that was found. */
+  | { readonly kind: 'kept'; readonly patched: PatchedCheck }
+  /** No change helps. */
+  | { readonly kind: 'none' }
+);
 
-/** Null if no cell has failed. `others` have to pass too, and the advice quotes the first of them. */
-export async function* findGridFix(
-  check: SurvivalCheck,
-  options: GridSearchOptions,
-  others: readonly JudgedFailure<ScenarioRun>[] = [],
-): AsyncFeature<GridFix | null> {
-  const avoidable = check.failedCells.filter(({ failures }) =>
-    failures.some(({ hazards }) => hazards.length === 0),
-  );
-  if (avoidable.length === 0) return findUnavoidable(check);
-  // Loaded on demand, because passing tests do not need it.
-  const { fixFailures } = await import('../../fixes/fix-failures.ts');
-  const failures = listGridFailures(check, avoidable, options);
-  return yield* judgeOnCells(
-    check,
-    yield* fixFailures({ ...failures, failed: [...others, ...failures.failed] }),
-  );
-}
-
-/** The cells are judged with the values that are the user's to choose, because they may only pass with those. */
-function* judgeOnCells(check: SurvivalCheck, found: FixForFailures<ScenarioRun> | null): Rounds<GridFix> {
-  const advice = found && (yield* found.advise());
-  const judged = advice && (yield* judgeFix(check, advice.choices.at(-1)?.set ?? advice.patch?.set ?? []));
-  return advice === null || judged === null || judged.remaining.length === check.failedCells.length
-    ? { kind: 'none' }
-    : { kind: 'found', advice, judged };
+/** Null if neither a cell nor a gap fails the check. */
+export function* findGridFix(check: SurvivalCheck, options: GridSearchOptions): Rounds<GridFix | null> {
+  if (check.verdict !== 'failed') return null;
+  const found = mayImprove(check) ? yield* searchGrid(check, options) : null;
+  const helps = found !== null && countFailures(found.patched.check) < countFailures(check);
+  return helps ? { ...found, check } : { kind: 'none', check };
 }
 
 /**
- * How the failed cells fare with `set`, the fix for the run as written; null if there is nothing to say. If it leaves
- * some, one fix for them and that run is returned instead, provided that it passes more cells, and that run too.
+ * Runs the check with `set`, the fix for `run` of the scenario as written. If it still fails, this searches for one fix
+ * of the grid and that run, and returns the one that leaves fewer failures. Null if there is nothing to say.
  */
-export async function* extendFixToGrid(
+export function* extendFixToGrid(
   check: SurvivalCheck,
-  set: FoundFix['set'],
-  seed: number,
+  set: readonly string[],
+  run: ScenarioRun,
   options: GridSearchOptions,
-): AsyncFeature<
-  Extract<GridFix, { kind: 'found' }> | { readonly kind: 'kept'; readonly judged: JudgedFix } | null
-> {
-  const judged = check.failedCells.length === 0 ? null : yield* judgeFix(check, set);
-  if (judged === null) return null;
-  const kept = { kind: 'kept', judged } as const;
-  if (judged.remaining.length === 0) return kept;
-  const written = {
-    name: 'the scenario as written',
-    seed,
-    stage: (fixed: Scenario) => fixed,
-    judge: judgeAsWritten,
-  };
-  const wider = yield* findGridFix(check, options, [written]);
-  if (wider?.kind !== 'found' || wider.judged.remaining.length >= judged.remaining.length) return kept;
-  const { scenario } = wider.judged;
-  const [run] = yield* runSeeds([scenario], () => seed);
-  return run && judgeAsWritten(scenario, run).length === 0 ? wider : kept;
+): Rounds<GridFix | null> {
+  const patched = yield* checkPatch(check, set, { findRisks: options.findRisks, seed: run.result.seed });
+  if (patched === null && check.verdict !== 'failed') return null;
+  const kept: GridFix = patched ? { kind: 'kept', check, patched } : { kind: 'none', check };
+  const left = patched?.check ?? check;
+  const wider = mayImprove(left) ? yield* searchGrid(check, options, run) : null;
+  if (wider === null) return kept;
+  // The wider fix has no steps for an operator, so it only replaces those if the run passes without them.
+  const hasOperatorStep = selectPatchable(check.plan.scenario, set).length < set.length;
+  const hasPassed = patched?.passesOwnRun ?? run.result.verdict === 'passed';
+  if (!wider.patched.passesOwnRun && (hasPassed || hasOperatorStep)) return kept;
+  // Without a patch, only the first run of the scenario as written is known.
+  const addedRuns = patched ? wider.patched.failedRuns - patched.failedRuns : 0;
+  return countFailures(wider.patched.check) + addedRuns < countFailures(left) ? { ...wider, check } : kept;
 }
 
-function judgeAsWritten(
-  _: Scenario,
-  { judgement }: ScenarioRun,
-): ReturnType<JudgedFailure<ScenarioRun>['judge']> {
+/** The search has no edit for most weaknesses of pods. */
+function mayImprove(check: SurvivalCheck): boolean {
+  const risks = listFailingRisks(check.plan.scenario, check.coverage?.setup);
+  return (
+    check.failedCells.some(isAvoidable) || mayLessen(check) || risks.some(({ isAboutPods }) => !isAboutPods)
+  );
+}
+
+/** True if the setup lacks a practice that lessens a hazard of its failed cells. */
+function mayLessen({ failedCells, shown }: SurvivalCheck): boolean {
+  const lessening = listLessening(failedCells.flatMap(({ failures }) => failures));
+  const parts = lessening.length > 0 && shown && listMissingParts(shown.cell.scenario, shown.run);
+  return parts ? lessening.some((name) => parts[name].length > 0) : false;
+}
+
+/** Counts what a better setup would avoid. */
+function countFailures(check: SurvivalCheck): number {
+  const { failedCells, coverage } = check;
+  return (
+    failedCells.filter(isAvoidable).length + listForbiddenGaps(coverage).length + Number(mayLessen(check))
+  );
+}
+
+/** `written` has to pass too. The advice quotes it if it fails, and otherwise the worst cell. */
+function* searchGrid(
+  check: SurvivalCheck,
+  options: GridSearchOptions,
+  written?: ScenarioRun,
+): Rounds<FoundGridFix | null> {
+  const { plan, cells, failedCells } = check;
+  const { scenario } = plan;
+  const avoidable = failedCells.filter(isAvoidable);
+  const first = avoidable.length > 0 ? avoidable : [...failedCells, ...cells].slice(0, 1);
+  if (first.length === 0) return null;
+  const known = new KnownCellRuns();
+  const request = listGridFailures(check, first, options, (cell, run) => known.add(cell.scenario, run));
+  const seed = written?.result.seed ?? plan.firstSeed;
+  const own = {
+    name: 'the scenario as written',
+    seed,
+    stage: (fixed) => fixed,
+    judge: judgeAsWritten,
+  } satisfies JudgedFailure<ScenarioRun>;
+  // The first failure decides which queues and clients get the practices. Only the failure of a node calls for all.
+  const leads = written?.result.verdict === 'failed' && isAboutFailover(scenario);
+  const found = yield* fixFailures(
+    leads
+      ? { ...request, failed: [own, ...request.failed] }
+      : { ...request, passed: [own, ...request.passed] },
+  );
+  const advice = found && (yield* found.advise());
+  if (advice === null) return null;
+  // The check is run with the values that are the user's to choose, because it may only pass with those.
+  const set = advice.choices.at(-1)?.set ?? advice.patch?.set ?? [];
+  const patched = yield* checkPatch(check, set, { findRisks: options.findRisks, seed, known });
+  const patchable = selectPatchable(scenario, advice.patch?.set ?? []);
+  const file = createPatch(scenario, patchable);
+  const fault = leads ? null : formatFaultId(first[0]!.added);
+  return patched && { kind: 'found', advice, patched, fault, patch: { set: patchable, diff: file && showPatch(file) } };
+}
+
+function judgeAsWritten(_: unknown, { judgement }: ScenarioRun): readonly (ScorecardColumn | null)[] {
   return judgement.checked
     .filter(({ held }) => !held)
     .map(listCheckedColumns)
     .flatMap<ScorecardColumn | null>((columns) => (columns.length > 0 ? columns : [null]));
-}
-
-function findUnavoidable({ failedCells, plan }: SurvivalCheck): GridFix | null {
-  const hazards = [
-    ...new Set(failedCells.flatMap(({ failures }) => failures.flatMap((each) => each.hazards))),
-  ];
-  return hazards.length === 0 ? null : { kind: 'unavoidable', hazards, release: findRelease(plan.scenario) };
-}
-
-/** Null unless `set` changes the setup. An operator's step belongs to one run. */
-function* judgeFix(check: SurvivalCheck, set: FoundFix['set']): Rounds<JudgedFix | null> {
-  const { plan, failedCells, coverage } = check;
-  const { source, matrix } = plan.scenario;
-  const changes = set.map((each) => parseOverride(each)).filter(([path]) => !/^chaos\b/.test(path));
-  if (changes.length === 0) return null;
-  const overrides = [...(source.overrides ?? []), ...changes];
-  // The values of a matrix are set last, so they would undo a change of their own paths.
-  const cellValues = changes.filter(([path]) => path in matrix).map(([path, value]) => [path, parse(value)]);
-  const reading = { overrides, matrix: { ...matrix, ...Object.fromEntries(cellValues) } };
-  const scenario = tryIfValid(() => createReader(plan.scenario)(reading)[0]!);
-  if (scenario === null) return null;
-  const fixed = new SurvivalCheck({ ...plan, scenario });
-  fixed.coverage = coverage;
-  const fixedCells = failedCells.map((cell) =>
-    fixed.cells.find(({ added }) => formatFaultId(added) === formatFaultId(cell.added)),
-  );
-  if (!fixedCells.every((cell) => cell !== undefined)) return null;
-  const runs = yield* runSeeds(
-    fixedCells.map((cell) => cell.scenario),
-    (nth) => findWorstFailure(failedCells[nth]!.failures)!.seed,
-  );
-  const failures = runs.map((run, nth) => run && fixed.judge(fixedCells[nth]!, run).failures);
-  const remaining = failedCells.filter(
-    (_, nth) => failures[nth]?.some(({ hazards }) => hazards.length === 0) ?? true,
-  );
-  return {
-    failedCount: failedCells.length,
-    scenario,
-    remaining,
-    unavoidable: failedCells.filter((cell, nth) => !remaining.includes(cell) && failures[nth]!.length > 0),
-    hazards: [...new Set(failures.flatMap((own) => own?.flatMap(({ hazards }) => hazards) ?? []))],
-  };
-}
-
-function* runSeeds(
-  scenarios: readonly Scenario[],
-  getSeed: (nth: number) => number,
-): Rounds<readonly (ScenarioRun | null)[]> {
-  const runs: (ScenarioRun | null)[] = [];
-  yield { scenarios, getSeed, onRun: (_, run) => void runs.push(run) };
-  return runs;
 }

@@ -14,8 +14,8 @@ export { type CellOutcome, GridCell } from './grid-cell.ts';
 export { listAddedFaults, SurvivalGrid } from './grid.ts';
 export { judgeCellRun, type JudgedCellRun } from './judge-cell.ts';
 export { removeFaults } from './setup-steps.ts';
-export { describeGridFix, describeJudgement } from './grid-advice.ts';
-export { extendFixToGrid, findGridFix } from './grid-fix.ts';
+export { describeFixedCells, describeGridFix, extendAdviceToGrid } from './grid-advice.ts';
+export { describeRiskFixes } from './risk-fixes.ts';
 export { listFailureRoutes } from './failure-routes.ts';
 export { planCell } from './single-cell.ts';
 export { repeatFailedCells, runGrids } from './run-grids.ts';
@@ -24,3 +24,8 @@ export { SurvivalCheck } from './survival-check.ts';
 export { announceRisks, abridgeRisks, listLeadingRisks, toLeadingRisk } from './leading-risks.ts';
 export { compareFailures } from './failure-order.ts';
 export { INHERITED_COLUMNS } from './cell-limits.ts';
+
+/** The search is loaded on demand, because passing tests do not need it. */
+export function loadGridSearch() {
+  return import('./grid-fix.ts');
+}

@@ -14,21 +14,21 @@ import {
 import { listMeasureRows, type MeasureRow } from '../../output/document/measures.ts';
 import type { ReportedAnswer } from './report.ts';
 import { columnHeadings } from '../../output/scorecard/scorecard-table.ts';
+import { joinPresent } from '../../output/words/prose.ts';
 import { roundOutage } from './same-figure.ts';
 
 type StoredAdvice = Pick<ReportedAnswer, 'do_this' | 'advice' | 'advice_kind'>;
 
-/** The advice for the `failed` columns of a run. Both of its forms end with `remark`. */
+/** The advice for the `failed` columns of a run. Its paragraph ends with `remark`, which its steps have already. */
 export function storeAdvice(
   advice: Advice | null,
   failed: readonly ScorecardColumn[],
   remark = '',
 ): StoredAdvice {
   const paragraph = formatAdvice(advice, [...new Set(failed)]);
-  const { advice: steps } = storeSteps(advice, failed);
   return {
-    do_this: remark === '' ? paragraph : `${paragraph} ${remark}`.trim(),
-    ...(steps && { advice: { ...steps, remarks: [steps.remarks, remark || []].flat() } }),
+    do_this: joinPresent(...(advice?.still_failing ?? []), paragraph, remark),
+    ...storeSteps(advice, failed),
     ...classifyAdvice(advice, failed),
   };
 }
@@ -36,9 +36,7 @@ export function storeAdvice(
 /** The advice for the failed cells of `survives`, with the sentence on which of them it fixes. */
 export function storeGridAdvice(advice: Advice | null): StoredAdvice {
   if (advice === null) return { do_this: '' };
-  // The steps quote only the worst cell, so they do not open by saying that the fix fails there.
-  const { step_table: table } = advice;
-  const steps = table && storeSteps({ ...advice, step_table: { ...table, unhelped: undefined } }).advice;
+  const { advice: steps } = storeSteps(advice);
   return {
     do_this: formatGridAdvice(advice),
     ...(steps && { advice: { ...steps, remarks: [advice.coverage || [], steps.remarks].flat() } }),
@@ -48,10 +46,10 @@ export function storeGridAdvice(advice: Advice | null): StoredAdvice {
 
 /** The sentence need not name the key of rabbitmq.conf that it means. */
 function formatGridAdvice(advice: Advice): string {
-  const { lines, coverage = '', price } = advice;
+  const { lines, coverage = '', price, still_failing: failing = [] } = advice;
   const settings = lines.filter(({ place }) => place === 'rabbitmq.conf').map(({ text }) => text);
   const ofConf = settings.length === 0 ? '' : `In rabbitmq.conf: ${settings.join(', ')}.`;
-  return [formatSteps(advice), ofConf, coverage, price].filter((text) => text !== '').join(' ');
+  return joinPresent(...failing, formatSteps(advice), ofConf, coverage, price);
 }
 
 /** Negative if the figure falls. */

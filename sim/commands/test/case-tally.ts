@@ -36,15 +36,15 @@ import { planVariedRuns, type VariedPlan } from './varied-faults.ts';
 import {
   assessCoverage,
   type CheckCoverage,
-  extendFixToGrid,
+  describeFixedCells,
   describeGridFix,
-  describeJudgement,
-  findGridFix,
+  extendAdviceToGrid,
   formatAcceptance,
   formatFaultId,
   type GridCell,
   listLeadingRisks,
   listSafeguards,
+  loadGridSearch,
   repeatFailedCells,
   SurvivalCheck,
   toSetupEvidence,
@@ -363,24 +363,19 @@ export class CaseTally {
   ): AsyncFeature<ReportedAnswer | null> {
     const ofCell = this.summariseWorstCell();
     const { survival, planned } = this;
+    const options = { undo, findRisks: this.findRisks };
     if (survival !== null && ofCell !== null) {
-      const fix = yield* findGridFix(survival, { undo, findRisks: this.findRisks });
+      const fix = yield* (await loadGridSearch()).findGridFix(survival, options);
       const { headline, why } = ofCell.answer;
       return { headline, why, ...storeGridAdvice(fix && describeGridFix(fix)) };
     }
     if (this.failed === null) return null;
     const { run, scenario } = this.failed;
     const { answer, set } = yield* seek({ ...planned.plan, scenario }, run, planned.plan);
-    const options = { undo, findRisks: this.findRisks };
-    const ofGrid = survival && (yield* extendFixToGrid(survival, set, run.result.seed, options));
-    const advice =
-      ofGrid?.kind === 'found'
-        ? storeGridAdvice(describeGridFix(ofGrid))
-        : storeAdvice(
-            answer.do_this,
-            listFailedColumns(run.judgement),
-            ofGrid ? describeJudgement(ofGrid.judged) : '',
-          );
+    const fix = survival && (yield* (await loadGridSearch()).extendFixToGrid(survival, set, run, options));
+    const extended = fix ? extendAdviceToGrid(answer.do_this, fix) : answer.do_this;
+    const failed = fix?.kind === 'found' ? [] : listFailedColumns(run.judgement);
+    const advice = storeAdvice(extended, failed, fix ? describeFixedCells(fix) : '');
     return { ...storeOutcome(answer), ...advice };
   }
 

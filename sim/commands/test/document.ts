@@ -8,6 +8,7 @@ import {
   countRest,
   field,
   group,
+  item,
   only,
   paragraph,
   prose,
@@ -39,6 +40,7 @@ import {
   isInvalid,
   listRemarks,
   listReplays,
+  listRiskFixes,
   listShownFindings,
   statuses,
   summariseCase,
@@ -195,7 +197,7 @@ function describeFailure(file: string, report: CaseReport, isAlone: boolean, bug
     only('full', describeFindings(file, report, findings)),
     // The way out of a regression is to undo the edit.
     keepInDetails(isRegression, describeAcceptance(report)),
-    summary && describeFix(summary),
+    summary ? describeFix(summary) : describeFixOfRisks(report),
     only('full', listDeviations(report).map(paragraph)),
     listShownReplays(report).map((text) => command('Rerun', text)),
     isAcceptable(report) && field('Next', '--update accepts this as the new baseline.'),
@@ -266,6 +268,14 @@ export function describeProblem(
 export function describeFix({ answer }: RunSummary): Blocks {
   if (answer.advice) return describeSteps(answer.advice);
   return topic('Do this', prose(formatReportedAdvice(answer)));
+}
+
+/** For a case in which no run has failed. */
+export function describeFixOfRisks(report: CaseReport): Blocks {
+  return topic(
+    'Do this',
+    listRiskFixes(report).map((text, nth) => ({ ...item(text), mark: { text: `${nth + 1}.` } })),
+  );
 }
 
 function nameFailure({ status, findings, runs, survival }: CaseReport): string {

@@ -32,7 +32,7 @@ import {
 import type { Document, Inline, TableColumn, TableRow, TextSpan } from '../../output/document/document.ts';
 import { formatFaultId } from '../survival/index.ts';
 import { describeVerdict } from './baseline-verdict.ts';
-import { describeFix, describeProblem, listDeviations } from './document.ts';
+import { describeFix, describeFixOfRisks, describeProblem, listDeviations } from './document.ts';
 import type { CaseReport, FileReport, RunMetrics, TestReport } from './report.ts';
 import { ACCEPTED_MARK, tabulateChecks } from './suite-checks.ts';
 import { describeSurvival } from './survival-report.ts';
@@ -358,7 +358,7 @@ function describeFailure(entry: SuiteEntry): Blocks {
 
 function describeWorstRun({ report, id }: SuiteEntry): Blocks {
   const summary = report.story;
-  if (summary === null) return null;
+  if (summary === null) return describeFixOfRisks(report);
   const fix = describeFix(summary);
   if (summary.fault === undefined)
     return [!hasOnlyGaps(report) && describeProblem(summary, { asFields: true }), fix];

@@ -6,7 +6,7 @@ import type { Rating } from '../../analysis/result/result.ts';
 import { formatCounted, formatSeconds } from '../../text/phrases.ts';
 import { toPrintable } from '../../text/printable.ts';
 import { formatCell } from '../../runner/plan.ts';
-import { formatSurvived } from '../survival/index.ts';
+import { describeRiskFixes, formatSurvived } from '../survival/index.ts';
 import { readScorecard } from './stored-scorecard.ts';
 import { readCellState } from './survival-report.ts';
 import { describeVerdict } from './baseline-verdict.ts';
@@ -83,6 +83,15 @@ export function formatReportedAdvice({ do_this: advice, advice_kind: kind }: Rep
   return kind === 'mitigation' ? `${advice} The change is only a mitigation.` : advice;
 }
 
+/** The fixes for the risks that fail `survives`. If a run has failed too, its advice has them instead. */
+export function listRiskFixes({ survival, coverage }: CaseReport): readonly string[] {
+  if (survival === undefined || coverage === undefined) return [];
+  const failing = new Set(coverage.gaps.flatMap(({ subject, allowed }) => (allowed ? [] : subject)));
+  return describeRiskFixes(
+    (coverage.risks ?? []).filter(({ subjects = [] }) => subjects.some((each) => failing.has(each))),
+  );
+}
+
 /** True if the runs failed only because they prove too little. What became of their messages is then irrelevant. */
 export function hasOnlyGaps({ findings }: CaseReport): boolean {
   return findings.length > 0 && findings.every(({ gap }) => gap !== undefined);
@@ -99,7 +108,8 @@ export function formatExplanationLines(report: CaseReport): readonly string[] {
     }),
     Accept: report.accept ?? '',
     Warning: report.story?.accept_warning ?? '',
-    'Do this': report.story === null ? '' : formatReportedAdvice(report.story.answer),
+    'Do this':
+      report.story === null ? listRiskFixes(report).join(' ') : formatReportedAdvice(report.story.answer),
   }).filter(([, text]) => text !== '');
   return [...parts.map(([name, text]) => `${name}: ${text}`), ...(summary ? listRemarks(summary) : [])];
 }

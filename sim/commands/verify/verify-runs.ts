@@ -15,7 +15,7 @@ import {
   type VariedRun,
   waiveAcceptedHazards,
 } from '../run/index.ts';
-import { describeGridFix, findGridFix, type SurvivalCheck } from '../survival/index.ts';
+import { describeGridFix, loadGridSearch, type SurvivalCheck } from '../survival/index.ts';
 import type { VerifiedScenario } from './subject.ts';
 import { StepRemarks } from '../../output/notes/step-remarks.ts';
 import { getCheckVerdict, isLeftOpen } from '../../analysis/result/check-verdict.ts';
@@ -193,6 +193,7 @@ export async function* adviseOnGrid(
   session: Session,
   effort: number,
 ): AsyncFeature<Advice | null> {
+  const { findGridFix } = await loadGridSearch();
   const fix = yield* findGridFix(check, { effort, findRisks: await session.loadRules?.() });
   return fix && describeGridFix(fix, { isCoverageCaveat: true });
 }

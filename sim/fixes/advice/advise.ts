@@ -19,6 +19,7 @@ import { type ProblemLimit, isFailure } from '../search/goals.ts';
 import { movesMessages } from '../measures/moved-messages.ts';
 import { needsFix } from '../measures/needs-fix.ts';
 import { createPatch } from '../patch-file/patch.ts';
+import { selectPatchable } from '../patch-file/patchable.ts';
 import { showPatch } from '../patch-file/show-patch.ts';
 import type { Steps, TriedRun } from '../trials/trials.ts';
 import { findRemainders, findCheckedRuns, findUnfixed, isCovered } from './remainders.ts';
@@ -228,7 +229,7 @@ function recordChanges(context: FixContext, patch: Edits, fixed: Scenario) {
   const { set, command } = formatEdits(context, patch);
   const expand = (names: readonly string[]) =>
     representatives ? expandQueues(representatives, names) : names;
-  const file = representatives ? null : createPatch(scenario, set);
+  const file = representatives ? null : createPatch(scenario, selectPatchable(scenario, set));
   return {
     edits,
     set,

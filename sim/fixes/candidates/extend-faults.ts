@@ -5,11 +5,25 @@ import type { ChaosAction } from '../../scenario/chaos/actions.ts';
 import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { FieldValue, Scenario } from '../../scenario/model.ts';
+import { toList, toMap } from '../../scenario/text/document.ts';
 import type { Change } from '../edits/change.ts';
+import { toWrittenForm } from '../edits/sites.ts';
+
+/** Extends the faults to the nodes that `fixed` has added. The pods of a StatefulSet are not named in advance. */
+export function extendFaultsTo(fixed: Scenario, scenario: Scenario): readonly Change[] {
+  const present = new Set(scenario.nodes.map(({ name }) => name));
+  const added = fixed.nodes.map(({ name }) => name).filter((name) => !present.has(name));
+  return added.length === 0 || scenario.statefulSet !== undefined ? [] : extendFaults(scenario, added);
+}
 
 export function extendFaults(scenario: Scenario, added: readonly string[]): readonly Change[] {
+  const rows = toList(toWrittenForm(scenario)['chaos']).map(toMap);
   return listWrittenRows(scenario.chaos).flatMap(({ action, index }) => {
-    const value = extendAction(scenario, action, added);
+    // `partition: [a]` isolates a from all other nodes, which include the new ones.
+    const written = rows[index]?.[action.verb];
+    const isolates =
+      action.verb === 'partition' && [written].flat().every((each) => typeof each === 'string');
+    const value = isolates ? null : extendAction(scenario, action, added);
     return value === null ? [] : { path: `chaos.${index}.${action.verb}`, value };
   });
 }

@@ -62,9 +62,21 @@ export function describeRunAdvice({
   const hasChange = found !== null && (found.patch !== null || found.choices.length > 0);
   const untested = kind === 'no_change' ? '' : `${sentence} ${price}`.trim();
   const nextTime = hasChange ? sentence : untested;
+  return putRecoveryFirst(
+    firstStep,
+    { ...prevention, ...(!hasChange && describeRepair(firstStep)) },
+    nextTime,
+  );
+}
+
+/** `nextTime` is the part of the advice that prevents the problem; empty if there is none. */
+export function putRecoveryFirst(
+  firstStep: RecoveryPlan,
+  advice: PreventiveAdvice,
+  nextTime: string,
+): Advice {
   return {
-    ...prevention,
-    ...(!hasChange && describeRepair(firstStep)),
+    ...advice,
     first_step: firstStep,
     sentence: firstStep.sentence + (nextTime && ` For next time: ${nextTime}`),
     next_time: nextTime,

@@ -4,6 +4,7 @@ import type { AdviceStep, StepTable } from '../../analysis/result/advice-steps.t
 import type { Advice, AdviceLine } from '../../analysis/result/answer.ts';
 import type { OtherRuns } from '../../analysis/result/other-runs.ts';
 import { measureProblem, type ProblemChange, isBadEnding } from '../../analysis/result/problems.ts';
+import { changesCheck } from '../../scenario/settings/check-keys.ts';
 import { summariseOtherRuns } from '../scorecard/other-runs-words.ts';
 import { type ChangeLine, groupAlike, groupByWording, listChangeLines } from '../words/change-lines.ts';
 import { formatShortList, list, quote } from '../../text/phrases.ts';
@@ -198,14 +199,18 @@ function wordStep(
   const ofFrameworks = lines.filter(({ place, file }) => place === 'clients' && file !== undefined);
   const isLast = (label: string): boolean => step === table.rows.at(-1) && label === parts.at(-1)!.label;
   const changes = [...listChangeLines(effects, words), ...listMetricLines(table, nth)];
-  const actions = parts.map(({ label, instruction, needs_code: needsCode, unnamed }): WordedAction => {
+  const actions = parts.map((part): WordedAction => {
+    const { label, instruction, needs_code: needsCode, unnamed } = part;
+    const isOfOperator = part.changes.length > 0 && part.changes.every(changesCheck);
     const names = unnamed?.map(quote) ?? [];
     const named = names.length > UNNAMED_MAX ? formatShortList(names, UNNAMED_MAX) : list(names);
     // The reason is added if the step has no figures, as when it only guards against other faults.
     const purpose = changes.length === 0 && parts.length === 1 && reason !== '' ? `, ${reason}` : '';
     return {
       text: `${instruction.slice(0, -1)}${purpose}${unnamed ? `: ${named}` : ''}`,
-      mark: [needsCode && 'code', role !== 'cure' && role].filter(Boolean).join(', '),
+      mark: [needsCode && 'code', role !== 'cure' && role, isOfOperator && 'not in the patch']
+        .filter(Boolean)
+        .join(', '),
       lines: ofFrameworks.flatMap(({ file, text, steps }) =>
         (steps ? steps[0] === label : isLast(label)) ? `${file}: ${text}` : [],
       ),

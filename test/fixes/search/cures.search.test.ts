@@ -5,7 +5,8 @@ import { checkSteps } from '../../../bench/checker/check-steps.ts';
 import { adviseWithCommands, createCommandRunner } from '../../../bench/checker/commands.ts';
 import type { Advice } from '../../../sim/analysis/result/answer.ts';
 import { planRuns } from '../../../sim/runner/plan.ts';
-import { describeGridFix, findGridFix, SurvivalCheck } from '../../../sim/commands/survival/index.ts';
+import { findGridFix } from '../../../sim/commands/survival/grid-fix.ts';
+import { describeGridFix, SurvivalCheck } from '../../../sim/commands/survival/index.ts';
 import { listEarlierValues } from '../../../sim/commands/test/settings.ts';
 import type { RemedyOptions } from '../../../sim/commands/with-remedies.ts';
 import { listComparedRuns } from '../../../bench/checker/compared-runs.ts';
@@ -87,33 +88,30 @@ chaos: [{ at: 50s, restart: a, downtime: 1s }]`);
 test.each([
   [[], 'republish_unconfirmed=true'],
   [[{ path: 'workloads.oven.publish.buffer', was: 'outbox', is: null }], 'buffer=outbox'],
-])(
-  'failed cells get the one change of code that passes, and first the undoing of %j',
-  async (edits, change) => {
-    const scenario = load(`rabbitmq: "4.2"
+])('failed cells get the one change of code that passes, and first the undoing of %j', (edits, change) => {
+  const scenario = load(`rabbitmq: "4.2"
 nodes: [a]
 queues: [{ name: loaves, type: quorum }]
 workloads:
   - { name: oven, publish: { routing_key: loaves, rate: 1/s, stop: 10s, confirms: true } }
   - { name: van, consume: { queue: loaves, prefetch: 5 } }
 expect: { survives: any_node, accept: too_few_nodes }`);
-    const check = new SurvivalCheck(
-      planRuns([{ file: 'cure.yaml', scenarios: [scenario] }], { seed: null, seeds: null })[0]!,
-    );
-    for (const { cell, seed } of check.jobs()) check.add(cell, simulate(cell.scenario, { seed }));
-    const rounds = findGridFix(check, {
-      undo: listEarlierValues(edits),
-      findRisks: undefined,
-    });
-    let round = await rounds.next();
-    for (; round.done !== true; round = await rounds.next())
-      for (const [nth, each] of round.value.scenarios.entries())
-        round.value.onRun(nth, simulate(each, { seed: round.value.getSeed?.(nth) ?? each.seed }));
-    expect(describeGridFix(round.value!).set!.filter((each) => !each.includes('heartbeat'))).toEqual([
-      `workloads.oven.publish.${change}`,
-    ]);
-  },
-);
+  const check = new SurvivalCheck(
+    planRuns([{ file: 'cure.yaml', scenarios: [scenario] }], { seed: null, seeds: null })[0]!,
+  );
+  for (const { cell, seed } of check.jobs()) check.add(cell, simulate(cell.scenario, { seed }));
+  const rounds = findGridFix(check, {
+    undo: listEarlierValues(edits),
+    findRisks: undefined,
+  });
+  let round = rounds.next();
+  for (; round.done !== true; round = rounds.next())
+    for (const [nth, each] of round.value.scenarios.entries())
+      round.value.onRun(nth, simulate(each, { seed: round.value.getSeed?.(nth) ?? each.seed }));
+  expect(describeGridFix(round.value!).set!.filter((each) => !each.includes('heartbeat'))).toEqual([
+    `workloads.oven.publish.${change}`,
+  ]);
+});
 
 test('many alike queues are searched on a few, and the fix is confirmed on all', () => {
   const scenario = load(`nodes: [a]

@@ -27,11 +27,12 @@ export async function writePatch(
   const stored = readFileSync(named, 'utf8');
   const mark = stored.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : '';
   if (stored !== mark + text) return 'git can only patch UTF-8 text whose lines end with LF or CRLF';
-  if (kind === 'repair' || set.every((change) => change.startsWith('chaos.')))
-    return "the advice is an operator's step, not a setting";
+  const { selectPatchable } = await import('../../../fixes/patch-file/patchable.ts');
+  const patchable = selectPatchable(scenario, set);
+  if (kind === 'repair' || patchable.length === 0) return "the advice is an operator's step, not a setting";
   const { createPatch } = await import('../../../fixes/patch-file/patch.ts');
   const { diffLines, formatUnifiedDiff } = await import('../../../fixes/patch-file/diff.ts');
-  const patch = createPatch(scenario, set);
+  const patch = createPatch(scenario, patchable);
   if (patch === null) return 'the fix changes the matrix, a value of --set or an imported binding';
   const patched = patch.lines.flatMap((line) => (line.sign === '-' ? [] : line.text)).join('');
   const diff = formatUnifiedDiff(file, diffLines(stored, mark + patched));

@@ -16,7 +16,11 @@ import {
 import type { Document } from '../../../output/document/document.ts';
 import { describeWorseRun, pointToNext } from '../../../output/document/first-screen.ts';
 import { describeRecovery, describeRunbook } from '../../../output/document/recovery.ts';
-import { describeConclusion, describeReasons, describeWhatHappened } from '../../../output/document/run-answer.ts';
+import {
+  describeConclusion,
+  describeReasons,
+  describeWhatHappened,
+} from '../../../output/document/run-answer.ts';
 import {
   announceFailure,
   describeNotJudged,

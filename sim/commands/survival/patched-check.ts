@@ -1,0 +1,140 @@
+/** Runs the check of a scenario with `survives` as `test` would run it on the patched file. */
+import { parse } from 'yaml';
+import { keepFailedChecks } from '../../analysis/checks/stated-verdict.ts';
+import { getCheckVerdict } from '../../analysis/result/check-verdict.ts';
+import { tryIfValid } from '../../fixes/edits/change.ts';
+import { createReader } from '../../fixes/edits/reread.ts';
+import { selectPatchable } from '../../fixes/patch-file/patchable.ts';
+import { fingerprint } from '../../fixes/trials/trials.ts';
+import { type CheckedRunSummary, summariseChecks } from '../../output/checks/accepting-line.ts';
+import { getStatedVerdict } from '../../output/describe-run.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
+import type { RunJob } from '../../runner/job.ts';
+import { planChecks } from '../../runner/plan.ts';
+import type { Rounds } from '../../runner/rounds.ts';
+import type { RiskFinder } from '../../runs/setup-risks.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { parseOverride } from '../../scenario/settings/overrides.ts';
+import { planAimedRuns } from '../run/aimed-runs.ts';
+import { listBrokenChecks, waiveAcceptedHazards } from '../run/varied-expectations.ts';
+import { type AcceptingLine, formatAcceptance } from './acceptance.ts';
+import { assessCoverage, toSetupEvidence } from './coverage.ts';
+import { SurvivalCheck } from './survival-check.ts';
+
+export interface PatchedCheck {
+  /** The grid and the risks of the patched file. */
+  readonly check: SurvivalCheck;
+  /** Whether it passes as written, with the seed that was asked for. */
+  readonly passesOwnRun: boolean;
+  /** The number of its seeds and instants that do not pass, as far as they were run. */
+  readonly failedRuns: number;
+  /** Null if it passes, or no line would do. */
+  readonly accepting: AcceptingLine | null;
+}
+
+/** The runs of cells that a search has made, so that they are not made again. */
+export class KnownCellRuns {
+  private readonly runs = new Map<Scenario, Map<number, ScenarioRun>>();
+
+  add(scenario: Scenario, run: ScenarioRun): void {
+    // The search has a lower limit of events.
+    if (run.result.unsettled?.ended_by === 'cap') return;
+    this.runs.set(scenario, (this.runs.get(scenario) ?? new Map()).set(run.result.seed, run));
+  }
+
+  /** Returns a function that finds the run of a job, however its scenario is written. */
+  index(): (job: RunJob) => ScenarioRun | undefined {
+    const byContent = new Map([...this.runs].map(([scenario, runs]) => [fingerprint(scenario), runs]));
+    return ({ scenario, seed }) => byContent.get(fingerprint(scenario))?.get(seed);
+  }
+}
+
+interface PatchOptions {
+  readonly findRisks: RiskFinder | undefined;
+  readonly seed: number;
+  /** Absent for the fix of a single run, whose search has tried the other seeds and instants itself. */
+  readonly known?: KnownCellRuns;
+}
+
+/** Null unless `set` changes the setup, and the changed setup can run. */
+export function* checkPatch(
+  { plan }: SurvivalCheck,
+  set: readonly string[],
+  { findRisks, seed, known }: PatchOptions,
+): Rounds<PatchedCheck | null> {
+  const scenario = applyPatch(plan.scenario, set);
+  const [own] = scenario ? yield* runJobs([{ scenario, seed }]) : [];
+  if (!scenario || !own) return null;
+  const check = new SurvivalCheck({ ...plan, scenario });
+  check.coverage = assessCoverage(scenario, toSetupEvidence(own), findRisks);
+  const recall = known?.index() ?? (() => undefined);
+  const jobs = [...check.jobs()].map((job) => ({ ...job, run: recall(job) }));
+  const made = (yield* runJobs(jobs.filter(({ run }) => run === undefined))).values();
+  for (const { cell, run = made.next().value } of jobs)
+    if (run) check.add(cell, run);
+    else cell.counts.not_applied += 1;
+
+  const passesOwnRun = passes(own);
+  if (known === undefined && passesOwnRun && check.verdict === 'passed')
+    return { check, passesOwnRun, failedRuns: 0, accepting: null };
+  const { failedRuns, checkedRuns } = yield* checkAsWritten(check, own);
+  const isPassed = failedRuns === 0 && check.verdict === 'passed';
+  const evidence = { checkedRuns, checks: [check], flows: own.flows };
+  return {
+    check,
+    passesOwnRun,
+    failedRuns,
+    accepting: isPassed ? null : formatAcceptance(scenario, evidence),
+  };
+}
+
+function applyPatch(scenario: Scenario, set: readonly string[]): Scenario | null {
+  const { source, matrix } = scenario;
+  const changes = selectPatchable(scenario, set).map((each) => parseOverride(each));
+  if (changes.length === 0) return null;
+  const overrides = [...(source.overrides ?? []), ...changes];
+  // The values of a matrix are set last, so they would undo a change of their own paths.
+  const cellValues = changes.filter(([path]) => path in matrix).map(([path, value]) => [path, parse(value)]);
+  const reading = { overrides, matrix: { ...matrix, ...Object.fromEntries(cellValues) } };
+  return tryIfValid(() => createReader(scenario)(reading)[0]!);
+}
+
+/** Runs the seeds and the instants of the scenario's own faults. `own` is one of these runs. */
+function* checkAsWritten(
+  { plan: { file, scenario } }: SurvivalCheck,
+  own: ScenarioRun,
+): Rounds<{ readonly failedRuns: number; readonly checkedRuns: readonly CheckedRunSummary[] }> {
+  const plan = planChecks([{ file, scenarios: [scenario] }], { seed: null, seeds: null })[0]!;
+  const further = Array.from({ length: plan.seeds }, (_, nth) => ({ scenario, seed: plan.firstSeed + nth }));
+  const seeds = [own, ...(yield* runJobs(further.filter(({ seed }) => seed !== own.result.seed)))];
+  const aims = (yield* planAimedRuns(plan)).map((each) => ({ ...each, seed: each.variation.seed }));
+  const aimed = (yield* runJobs(aims)).flatMap((run) =>
+    run && run.result.verdict !== 'unknown' ? waiveAcceptedHazards(scenario, run).run : [],
+  );
+  return {
+    failedRuns:
+      seeds.filter((run) => !run || !passes(run)).length +
+      aimed.filter((run) => listBrokenChecks(run).length > 0).length,
+    checkedRuns: [
+      ...seeds.flatMap((run) => (run ? summariseChecks(run.result, run.judgement) : [])),
+      ...aimed.map((run) => {
+        const { failures } = keepFailedChecks(getStatedVerdict(run));
+        return summariseChecks({ ...run.result, failures }, run.judgement);
+      }),
+    ],
+  };
+}
+
+function passes({ result }: ScenarioRun): boolean {
+  return getCheckVerdict(result) === 'passed';
+}
+
+function* runJobs(jobs: readonly RunJob[]): Rounds<readonly (ScenarioRun | null)[]> {
+  const runs: (ScenarioRun | null)[] = [];
+  yield {
+    scenarios: jobs.map(({ scenario }) => scenario),
+    getSeed: (nth) => jobs[nth]!.seed,
+    onRun: (_, run) => void runs.push(run),
+  };
+  return runs;
+}

@@ -1,0 +1,54 @@
+// With "survives", the advice aims at the whole check, and opens with what still fails it.
+import { expect, test } from 'vitest';
+import type { JsonResult } from '../../../sim/analysis/result/json-result.ts';
+import type { TestReport } from '../../../sim/commands/test/report.ts';
+import { fileWith, perform } from './captured.ts';
+
+const PODS = `name: pods
+rabbitmq: "4.2"
+nodes: { kind: StatefulSet, name: bus, operator: "2.21", replicas: 1, resources: { limits: { memory: 1Gi } } }
+net_ticktime: 4s
+queues: [{ name: jobs, type: quorum }]
+workloads:
+  - { name: desk, publish: { routing_key: jobs, rate: 1/s, stop: 5s, confirms: true, buffer: outbox, heartbeat: 5s } }
+  - { name: clerk, consume: { queue: jobs, prefetch: 10, heartbeat: 5s ACK } }
+expect: { survives: any_node, accept: too_few_nodes }
+`;
+
+test('a check that fails only on a risk gets the fix of its rule', async () => {
+  const { out } = await perform(['test', fileWith('risk.yaml', PODS.replace(' ACK', '')), '--jobs', '1']);
+  expect(out).toMatch(/^Do this\n {2}1\. Risk node_size \(not tested\): Set raft/m);
+});
+
+test('run fixes a cell although the scenario passes as written, and names the risk that is left', async () => {
+  const file = fileWith('cell.yaml', PODS.replace(' ACK', ', ack: auto'));
+  const { out } = await perform(['run', file, '--json', '--jobs', '1']);
+  const { diff, remarks } = (JSON.parse(out) as JsonResult).answer.do_this!;
+  expect(diff!.lines.filter(({ sign }) => sign === '-').map(({ line }) => line)).toEqual([8]);
+  expect(remarks.slice(0, 2)).toEqual([
+    'With these steps, the check fails on the risk node_size.',
+    expect.stringMatching(/^Risk node_size \(not tested\)/),
+  ]);
+});
+
+test('a mirrored queue becomes a quorum queue before the split-brain of Mnesia is accepted', async () => {
+  const file = fileWith(
+    'mirrored.yaml',
+    `name: mirrored
+rabbitmq: "3.13"
+nodes: [a, b, c]
+net_ticktime: 8s
+cluster_partition_handling: pause_minority
+queues: [{ name: jobs, declare_on: a }]
+policies: [{ name: ha, pattern: ^jobs$, definition: { ha-mode: all, ha-sync-mode: automatic } }]
+workloads:
+  - { name: desk, publish: { routing_key: jobs, via: [a, b, c], rate: 1/s, stop: 5s, confirms: true, buffer: outbox, heartbeat: 5s } }
+  - { name: clerk, consume: { queue: jobs, via: [b, c, a], prefetch: 10, heartbeat: 5s } }
+expect: { survives: any_node }
+`,
+  );
+  const { out } = await perform(['test', file, '--json', '--jobs', '1']);
+  const { advice } = (JSON.parse(out) as TestReport).files[0]!.cases[0]!.story!.answer;
+  expect(advice!.steps.at(-1)!.set).toContain('queues.jobs.type=quorum');
+  expect(advice!.opening.join(' ')).toMatch(/^With these steps, the check fails in freeze:.* "accept: \[mnesia/);
+});
