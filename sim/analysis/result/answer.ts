@@ -203,6 +203,8 @@ export interface Advice {
   readonly choice?: { readonly sentence: string; readonly set: readonly string[]; readonly command: string };
   /** `choice` as steps, which the user decides on one by one. */
   readonly choice_steps?: readonly Pick<AdviceStep, 'instruction' | 'note' | 'effects' | 'set'>[];
+  /** After Ctrl-C: the steps that the search had chosen so far, in a sentence each. */
+  readonly unverified_steps?: readonly string[];
   /** For the kind `choice`: the untested procedure with which `sentence` begins, if it has one. */
   readonly procedure?: string;
   /** False if the budget ran out while the search still had changes to try. */

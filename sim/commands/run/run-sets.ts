@@ -14,7 +14,7 @@ import type { ScenarioError } from '../../scenario/problem.ts';
 import type { InvestigatedRun, KnownAnswers } from './known-answers.ts';
 import type { RunPlan, RunRequest } from './plan.ts';
 import type { SeedSet } from './seed-set.ts';
-import { searchForFix } from './with-fix.ts';
+import { type AddFixOptions, searchForFix } from './with-fix.ts';
 import { WorstRuns } from './worst-runs.ts';
 import { findBlame } from './check-blame.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
@@ -119,12 +119,12 @@ export class SetRunner {
           answers.keep(stage, set.plan, each);
         }
         note({ settingRisks: await listSettingRisks(run, set.plan.scenario, session) });
-        if (remedies) note(await this.findFix(each, set));
+        if (remedies) note(await this.findFix(each, set, note));
         note(yield* this.extendFix(each, set));
         note(await this.surveyQueues(each, set));
       }
     } finally {
-      // If the search is cancelled, the run is still reported, without a fix.
+      // If the search is cancelled, the run is still reported, with the steps so far.
       for (const { set, run, findings } of held)
         this.add({ kind: 'ended', run: describeRun(run, findings) }, set);
     }
@@ -190,7 +190,7 @@ export class SetRunner {
     this.shown = set;
   }
 
-  private async findFix(found: InvestigatedRun, set: SeedSet): Promise<FurtherFindings> {
+  private async findFix(found: InvestigatedRun, set: SeedSet, onCancelled: (soFar: FurtherFindings) => void): Promise<FurtherFindings> {
     const { listener, answers } = this;
     const { verdict, seed } = found.run.result;
     if (listener.showsFix?.(set, verdict) === false) return {};
@@ -199,21 +199,23 @@ export class SetRunner {
     await listener.onSearchForFix?.(set, early, known !== null);
     if (known !== null) return { search: known.findings.search };
     return this.tryToFind(seed, set, () =>
-      this.searchFix(found, set.plan, (recovery) => listener.onRecovery?.(recovery, early)),
+      this.searchFix(found, set.plan, {
+ onRecovery: (recovery) => listener.onRecovery?.(recovery, early),
+ onCancelled: (advice) => onCancelled({ search: { do_this: advice } }) }),
     );
   }
 
   private async searchFix(
     { run, findings }: InvestigatedRun,
     plan: SeedSet['plan'],
-    onRecovery?: (plan: RecoveryPlan) => void,
+    listeners: Pick<AddFixOptions, 'onRecovery' | 'onCancelled'> = {},
   ): Promise<FurtherFindings> {
     const { goal } = this.answers;
     const madeTrials = this.answers.recallTrials(plan, run.result.seed);
     const search = await searchForFix(applyFindings(run, findings), plan, this.session, {
       goal,
       madeTrials,
-      onRecovery,
+      ...listeners,
       onBrokenTrial: (trial) => void (this.brokenTrial = trial),
     });
     if (goal !== 'hardening') this.answers.keepTrials(plan, run.result.seed, madeTrials);

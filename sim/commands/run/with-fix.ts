@@ -13,16 +13,21 @@ import type { NarratedRun, ScenarioRun } from '../../output/scenario-run.ts';
 import type { RemedyOptions } from '../with-remedies.ts';
 import { applyFindings, describeRun, type SearchOutcome } from '../../output/describe-run.ts';
 import type { AsyncFeature } from '../../runner/rounds.ts';
+import type { Advice } from '../../analysis/result/answer.ts';
+import type { Edits } from '../../fixes/edits/edit.ts';
+import { formatNumber } from '../../text/phrases.ts';
 import { findBlame } from './check-blame.ts';
 
 type FixedSet = Pick<PlannedSet, 'file' | 'scenario'>;
 
-interface AddFixOptions extends Pick<
+export interface AddFixOptions extends Pick<
   RemedyOptions,
   'goal' | 'check' | 'undo' | 'effort' | 'madeTrials' | 'onRecovery' | 'onFix'
 > {
   /** Gets a trial that throws, before the error is passed on. */
   readonly onBrokenTrial?: (trial: BrokenTrial) => void;
+  /** Gets the advice so far, if the search is cancelled after it has chosen a step. */
+  readonly onCancelled?: (advice: Advice) => void;
 }
 
 /** Confirms the blame of a run, searches for its fix, and describes the run with both. */
@@ -54,9 +59,15 @@ export async function searchForFix(
   const { seed } = run.result;
   const { source } = scenario;
   const { allowUnmodelled = false } = source;
+  const { describeUnverified } = await import('../../output/advice/unverified.ts');
   let trials = 0;
+  /** The estimate of all trials. Unknown while the search plans a recovery. */
+  let expected: number | null = null;
+  let chosen: readonly Edits[] = [];
   const runHere = async (changed: Scenario): Promise<ScenarioRun> => {
-    const onProgress = trackProgress(`Testing fixes, trial ${++trials}`, changed, changed.seed);
+    trials += 1;
+    const rest = expected === null || expected <= trials ? '' : `, about ${formatNumber(expected - trials)} more`;
+    const onProgress = trackProgress(`Testing fixes, trial ${trials}${rest}`, changed, changed.seed);
     const stagesUs: number[] = [];
     const onStage = (timeUs: number): void => void stagesUs.push(timeUs);
     try {
@@ -76,6 +87,10 @@ export async function searchForFix(
   };
   const steps = searchInSteps(scenario, run, {
     ...options,
+    onProgress: (progress) => {
+      chosen = progress.steps;
+      expected = trials + progress.runsLeft;
+    },
     listFindings: findRisks && ((changed) => selectCritical(findRisks(changed))),
     command: (changes, own = seed) =>
       formatReplayCommand({ file, seed: own, ...changes, allowUnmodelled, source }),
@@ -88,6 +103,7 @@ export async function searchForFix(
       made = value && (await runBatch(value));
     }
   } finally {
+    if (session.signal.aborted && chosen.length > 0) options.onCancelled?.(describeUnverified(chosen));
     session.announce({ unconfirmed: '' });
   }
 }

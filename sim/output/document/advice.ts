@@ -67,6 +67,12 @@ export function describeChange(
 /** Describes advice for which the search patches nothing: an untested step, a value to choose, or no change at all. */
 function describeWithoutTable(advice: Advice, remains = listRemains(advice)): Blocks {
   const { lines, kind, sentence, procedure = '' } = advice;
+  if (advice.unverified_steps)
+    return topic(
+      'Do this (not verified)',
+      prose(advice.price),
+      advice.unverified_steps.map((text, nth) => ({ ...item(text), mark: { text: `${nth + 1}.` } })),
+    );
   if (kind === 'no_change') {
     // The first screen omits "no change" if nothing is left to say. A run cannot tell whether the user accepts its
     // waits and duplicates.
