@@ -190,7 +190,11 @@ export class SetRunner {
     this.shown = set;
   }
 
-  private async findFix(found: InvestigatedRun, set: SeedSet, onCancelled: (soFar: FurtherFindings) => void): Promise<FurtherFindings> {
+  private async findFix(
+    found: InvestigatedRun,
+    set: SeedSet,
+    onCancelled: (soFar: FurtherFindings) => void,
+  ): Promise<FurtherFindings> {
     const { listener, answers } = this;
     const { verdict, seed } = found.run.result;
     if (listener.showsFix?.(set, verdict) === false) return {};
@@ -200,8 +204,9 @@ export class SetRunner {
     if (known !== null) return { search: known.findings.search };
     return this.tryToFind(seed, set, () =>
       this.searchFix(found, set.plan, {
- onRecovery: (recovery) => listener.onRecovery?.(recovery, early),
- onCancelled: (advice) => onCancelled({ search: { do_this: advice } }) }),
+        onRecovery: (recovery) => listener.onRecovery?.(recovery, early),
+        onCancelled: (advice) => onCancelled({ search: { do_this: advice } }),
+      }),
     );
   }
 

@@ -66,7 +66,8 @@ export async function searchForFix(
   let chosen: readonly Edits[] = [];
   const runHere = async (changed: Scenario): Promise<ScenarioRun> => {
     trials += 1;
-    const rest = expected === null || expected <= trials ? '' : `, about ${formatNumber(expected - trials)} more`;
+    const rest =
+      expected === null || expected <= trials ? '' : `, about ${formatNumber(expected - trials)} more`;
     const onProgress = trackProgress(`Testing fixes, trial ${trials}${rest}`, changed, changed.seed);
     const stagesUs: number[] = [];
     const onStage = (timeUs: number): void => void stagesUs.push(timeUs);

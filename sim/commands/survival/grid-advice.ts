@@ -9,7 +9,7 @@ import { formatFaultId } from '../../faults/selections/survives.ts';
 import { unavoidableHazards } from '../../analysis/problems/unavoidable-hazards.ts';
 import type { UnavoidableHazardName } from '../../scenario/results.ts';
 import { findRelease } from '../../scenario/series.ts';
-import { changesCheck } from '../../scenario/settings/check-keys.ts';
+import { joinPresent } from '../../output/words/prose.ts';
 import { cellVerdicts } from './cell-state.ts';
 import { listFailingRisks, listForbiddenGaps } from './coverage.ts';
 import { isAvoidable } from './grid-failures.ts';
@@ -31,26 +31,26 @@ export function describeGridFix(fix: GridFix, { isCoverageCaveat = false } = {})
   const patch = fix.advice.patch && { ...fix.advice.patch, ...fix.patch, unmet: [] };
   const advice = describePrevention({ ...fix.advice, patch }, ofFailures);
   const { step_table: table } = advice;
-  return {
-    ...advice,
-    // The steps quote only one run, so they do not open by saying that the fix fails there.
-    ...(table && { step_table: { ...table, unhelped: undefined } }),
-    still_failing: describeStillFailing(fix.patched, advice),
-  };
+  // The steps quote only one run, so they do not open by saying that the fix fails there.
+  return replaceCheck(
+    { ...advice, ...(table && { step_table: { ...table, unhelped: undefined } }) },
+    describeFailing(fix.patched) ?? describePassing(fix.patched, fix.advice.choices.length > 0),
+  );
 }
 
 /** The advice for a run of the scenario as written, whose own search has led to `own`. */
 export function extendAdviceToGrid(own: Advice | null, fix: GridFix): Advice {
-  if (fix.kind === 'kept')
-    return addRemarks(
-      { ...own!, still_failing: describeStillFailing(fix.patched, own!) },
-      describeFixedCells(fix),
-    );
+  if (fix.kind === 'kept') {
+    const { check } = own!;
+    // A pass also needs the seeds and instants that the search has run.
+    const whole = describeFailing(fix.patched, check) ?? (check && describePassing(fix.patched, false));
+    return addRemarks(replaceCheck(own!, whole), describeFixedCells(fix));
+  }
   const ofGrid = describeGridFix(fix);
   if (fix.kind === 'none')
     return own === null || own.sentence === '' || own.kind === 'no_change'
       ? ofGrid
-      : { ...own, still_failing: [ofGrid.sentence] };
+      : { ...own, check: { passes: false, sentence: `"watership test" still fails. ${ofGrid.sentence}` } };
   const figures =
     fix.fault === null ? '' : `Unless they name another run, the figures are for the fault ${fix.fault}.`;
   const advice = addRemarks(ofGrid, describeFixedCells(fix), figures);
@@ -86,37 +86,48 @@ function adviseWithoutFix(check: SurvivalCheck): string {
   ].join(' ');
 }
 
-/** Empty if the patched file passes. */
-function describeStillFailing(
+/** Undefined if the patched file passes. `ofWritten` is what the search has said about the scenario as written. */
+function describeFailing(
   { check, failedRuns, accepting }: PatchedCheck,
-  { step_table: table }: Advice,
-): readonly string[] {
+  ofWritten?: Advice['check'],
+): Advice['check'] {
   const open = listOpenCells(check);
-  const gaps = listForbiddenGaps(check.coverage);
   const risks = listFailingRisks(check.plan.scenario, check.coverage?.setup);
   const kinds = [...new Set(risks.map(({ kind }) => kind))];
   const failing = [
     open.length > 0 && `in ${formatShortList(open.map(nameCell), NAMED_CELLS_MAX)}`,
     failedRuns > 0 && `in ${formatCounted(failedRuns, 'run')} of the scenario as written`,
     kinds.length > 0 && `on the ${kinds.length === 1 ? 'risk' : 'risks'} ${list(kinds)}`,
-    gaps.length > 0 && kinds.length === 0 && 'on a gap that no run shows',
+    kinds.length === 0 && listForbiddenGaps(check.coverage).length > 0 && 'on a gap that no run shows',
   ].filter((text) => text !== false);
-  if (failing.length === 0) return [];
-  const hasOperatorStep = table?.rows.some(({ parts }) =>
-    parts.some(({ changes }) => changes.every(changesCheck)),
-  );
-  const fix = hasOperatorStep === true ? 'the patch alone' : 'these steps';
+  const known = check.verdict === 'passed' && ofWritten?.passes === false && ofWritten.sentence;
+  if (failing.length === 0 && !known) return undefined;
   const hazards = listHazards(check);
   const release = findRelease(check.plan.scenario);
   const needsLimits = failedRuns > 0 || open.some((cell) => cell.failures.length === 0 || isAvoidable(cell));
-  const ofHazards = hazards.map((name) => `No setting prevents ${name}. ${describeWayOut(name, release)}`);
-  const ofRest = accepting && `It would pass with: ${accepting.line} ${accepting.warning ?? ''}`.trim();
-  return [
-    `With ${fix}, the check fails ${failing.join(', and ')}.`,
+  const ofLimits = accepting ? [`To accept that, write ${accepting.line}.`, accepting.warning ?? ''] : [];
+  const sentence = joinPresent(
+    known || `Even with the fix, "watership test" fails ${failing.join(', and ')}.`,
     ...adviseOnGaps(check),
-    [...ofHazards, ...(needsLimits ? [] : offerAcceptance(hazards))].join(' '),
-    (needsLimits && ofRest) || '',
-  ].filter((text) => text !== '');
+    ...hazards.map((name) => `No setting prevents ${name}. ${describeWayOut(name, release)}`),
+    ...(needsLimits ? ofLimits : offerAcceptance(hazards)),
+  );
+  return { passes: false, sentence };
+}
+
+/** Undefined if the cells had another seed than in `test`. With choices, the check was run with those too. */
+function describePassing({ check: { plan } }: PatchedCheck, hasChoices: boolean): Advice['check'] {
+  if (hasChoices)
+    return {
+      passes: false,
+      sentence: '"watership test" only passes if you also change what is yours to choose.',
+    };
+  const sentence = 'With the fix, "watership test" passes, also with the faults of "survives".';
+  return plan.firstSeed === plan.scenario.seed ? { passes: true, sentence } : undefined;
+}
+
+function replaceCheck({ check: _replaced, ...advice }: Advice, check: Advice['check']): Advice {
+  return { ...advice, ...(check && { check }) };
 }
 
 /** The fix of each failing risk, and the sentence of each gap that no rule has found. */

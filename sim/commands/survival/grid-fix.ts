@@ -124,7 +124,15 @@ function* searchGrid(
   const patchable = selectPatchable(scenario, advice.patch?.set ?? []);
   const file = createPatch(scenario, patchable);
   const fault = leads ? null : formatFaultId(first[0]!.added);
-  return patched && { kind: 'found', advice, patched, fault, patch: { set: patchable, diff: file && showPatch(file) } };
+  return (
+    patched && {
+      kind: 'found',
+      advice,
+      patched,
+      fault,
+      patch: { set: patchable, diff: file && showPatch(file) },
+    }
+  );
 }
 
 function judgeAsWritten(_: unknown, { judgement }: ScenarioRun): readonly (ScorecardColumn | null)[] {

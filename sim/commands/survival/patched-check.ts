@@ -1,5 +1,6 @@
 /** Runs the check of a scenario with `survives` as `test` would run it on the patched file. */
 import { parse } from 'yaml';
+import { keepForSeeds } from '../../analysis/checks/judge-seeds.ts';
 import { keepFailedChecks } from '../../analysis/checks/stated-verdict.ts';
 import { getCheckVerdict } from '../../analysis/result/check-verdict.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
@@ -7,16 +8,17 @@ import { createReader } from '../../fixes/edits/reread.ts';
 import { selectPatchable } from '../../fixes/patch-file/patchable.ts';
 import { fingerprint } from '../../fixes/trials/trials.ts';
 import { type CheckedRunSummary, summariseChecks } from '../../output/checks/accepting-line.ts';
+import { describeSeedChecks } from '../../output/checks/describe-check.ts';
 import { getStatedVerdict } from '../../output/describe-run.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import type { RunJob } from '../../runner/job.ts';
-import { planChecks } from '../../runner/plan.ts';
 import type { Rounds } from '../../runner/rounds.ts';
+import { planCheckSeeds } from '../../runs/check-seeds.ts';
 import type { RiskFinder } from '../../runs/setup-risks.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { parseOverride } from '../../scenario/settings/overrides.ts';
 import { planAimedRuns } from '../run/aimed-runs.ts';
-import { listBrokenChecks, waiveAcceptedHazards } from '../run/varied-expectations.ts';
+import { listBrokenChecks, waiveAcceptedHazards } from '../run/judge-added-run.ts';
 import { type AcceptingLine, formatAcceptance } from './acceptance.ts';
 import { assessCoverage, toSetupEvidence } from './coverage.ts';
 import { SurvivalCheck } from './survival-check.ts';
@@ -101,19 +103,25 @@ function applyPatch(scenario: Scenario, set: readonly string[]): Scenario | null
 
 /** Runs the seeds and the instants of the scenario's own faults. `own` is one of these runs. */
 function* checkAsWritten(
-  { plan: { file, scenario } }: SurvivalCheck,
+  { plan: { file, scenario, seeds: cellSeeds } }: SurvivalCheck,
   own: ScenarioRun,
 ): Rounds<{ readonly failedRuns: number; readonly checkedRuns: readonly CheckedRunSummary[] }> {
-  const plan = planChecks([{ file, scenarios: [scenario] }], { seed: null, seeds: null })[0]!;
+  const usual = planCheckSeeds(scenario);
+  const plan = { ...usual, file, seeds: Math.max(usual.seeds, cellSeeds) };
   const further = Array.from({ length: plan.seeds }, (_, nth) => ({ scenario, seed: plan.firstSeed + nth }));
   const seeds = [own, ...(yield* runJobs(further.filter(({ seed }) => seed !== own.result.seed)))];
   const aims = (yield* planAimedRuns(plan)).map((each) => ({ ...each, seed: each.variation.seed }));
   const aimed = (yield* runJobs(aims)).flatMap((run) =>
     run && run.result.verdict !== 'unknown' ? waiveAcceptedHazards(scenario, run).run : [],
   );
+  const judgements = seeds.flatMap((run) => (run ? keepForSeeds(run.judgement) : []));
+  // An expectation of all seeds together fails each of them.
+  const failsSet = describeSeedChecks(scenario.expect, judgements).some(
+    ({ judged, held }) => !judged || !held,
+  );
   return {
     failedRuns:
-      seeds.filter((run) => !run || !passes(run)).length +
+      seeds.filter((run) => failsSet || !run || !passes(run)).length +
       aimed.filter((run) => listBrokenChecks(run).length > 0).length,
     checkedRuns: [
       ...seeds.flatMap((run) => (run ? summariseChecks(run.result, run.judgement) : [])),

@@ -27,7 +27,7 @@ export function storeAdvice(
 ): StoredAdvice {
   const paragraph = formatAdvice(advice, [...new Set(failed)]);
   return {
-    do_this: joinPresent(...(advice?.still_failing ?? []), paragraph, remark),
+    do_this: joinPresent(describeFailedCheck(advice), paragraph, remark),
     ...storeSteps(advice, failed),
     ...classifyAdvice(advice, failed),
   };
@@ -44,12 +44,23 @@ export function storeGridAdvice(advice: Advice | null): StoredAdvice {
   };
 }
 
+/** The paragraph of an advice without steps has this sentence among what remains. */
+function describeFailedCheck(advice: Advice | null): string {
+  return advice?.step_table && advice.check?.passes === false ? advice.check.sentence : '';
+}
+
 /** The sentence need not name the key of rabbitmq.conf that it means. */
 function formatGridAdvice(advice: Advice): string {
-  const { lines, coverage = '', price, still_failing: failing = [] } = advice;
+  const { lines, coverage = '', price } = advice;
   const settings = lines.filter(({ place }) => place === 'rabbitmq.conf').map(({ text }) => text);
   const ofConf = settings.length === 0 ? '' : `In rabbitmq.conf: ${settings.join(', ')}.`;
-  return joinPresent(...failing, formatSteps(advice), ofConf, coverage, price);
+  return joinPresent(
+    advice.check?.passes === false && advice.check.sentence,
+    formatSteps(advice),
+    ofConf,
+    coverage,
+    price,
+  );
 }
 
 /** Negative if the figure falls. */

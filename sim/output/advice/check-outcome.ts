@@ -7,6 +7,7 @@ import { hasDamage } from '../../fixes/advice/test-check.ts';
 import type { CheckedTrial, FoundAdvice, TestedCheck } from '../../fixes/found-fix.ts';
 import { NOTHING_NAMED } from '../../scenario/expect-model.ts';
 import { isKnownGap } from '../../scenario/results.ts';
+import { changesCheck } from '../../scenario/settings/check-keys.ts';
 import { formatCounted, formatNumber } from '../../text/phrases.ts';
 import { toExcerpt } from '../../text/printable.ts';
 import { formatExpectEntry, summariseChecks, writeAcceptingExpect } from '../checks/accepting-line.ts';
@@ -37,6 +38,14 @@ export function describeCheckOutcome({ check, patch, choices, run, unfixed }: Fo
     return { passes: false, sentence };
   }
   const values = choices.length === 1 ? 'value that is' : 'values that are';
+  const hasOperatorStep = patch?.edits.some(
+    ({ changes }) => changes.length > 0 && changes.every(({ path }) => changesCheck(path)),
+  );
+  if (check.verdict === 'passed' && hasOperatorStep === true && !check.hasChoices) {
+    const sentence =
+      '"watership test" passes once you also edit "chaos" for the step that is not in the patch.';
+    return { passes: false, sentence };
+  }
   if (check.verdict === 'passed')
     return check.hasChoices
       ? {

@@ -25,10 +25,9 @@ test('run fixes a cell although the scenario passes as written, and names the ri
   const { out } = await perform(['run', file, '--json', '--jobs', '1']);
   const { diff, remarks } = (JSON.parse(out) as JsonResult).answer.do_this!;
   expect(diff!.lines.filter(({ sign }) => sign === '-').map(({ line }) => line)).toEqual([8]);
-  expect(remarks.slice(0, 2)).toEqual([
-    'With these steps, the check fails on the risk node_size.',
-    expect.stringMatching(/^Risk node_size \(not tested\)/),
-  ]);
+  expect(remarks[0]).toMatch(
+    /^Even with the fix, .* fails on the risk node_size\. Risk node_size \(not tested\)/,
+  );
 });
 
 test('a mirrored queue becomes a quorum queue before the split-brain of Mnesia is accepted', async () => {
@@ -50,5 +49,5 @@ expect: { survives: any_node }
   const { out } = await perform(['test', file, '--json', '--jobs', '1']);
   const { advice } = (JSON.parse(out) as TestReport).files[0]!.cases[0]!.story!.answer;
   expect(advice!.steps.at(-1)!.set).toContain('queues.jobs.type=quorum');
-  expect(advice!.opening.join(' ')).toMatch(/^With these steps, the check fails in freeze:.* "accept: \[mnesia/);
+  expect(advice!.opening.join(' ')).toMatch(/^Even with the fix, .* fails in .*freeze:.* "accept: \[mnesia/);
 });

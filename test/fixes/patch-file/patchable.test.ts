@@ -10,7 +10,13 @@ function loadPair(step: string) {
 }
 
 test("an operator's steps, expectations and seeds stay out of a patch", () => {
-  const set = ['chaos=[{at: 5s, restart: a}]', 'net_ticktime=20s', 'chaos.0.at=9s', 'expect.lost=any', 'seeds=1'];
+  const set = [
+    'chaos=[{at: 5s, restart: a}]',
+    'net_ticktime=20s',
+    'chaos.0.at=9s',
+    'expect.lost=any',
+    'seeds=1',
+  ];
   expect(selectPatchable(loadPair('kill: a'), set)).toEqual(['net_ticktime=20s']);
 });
 

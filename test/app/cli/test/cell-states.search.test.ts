@@ -135,7 +135,7 @@ describe('the split-brain of Mnesia', () => {
   test('is left by a fix, which only gets credit for the cells that pass without accepting it', async () => {
     const { out } = await perform(['test', writeDepot(onMnesia('ignore')), '--jobs', '1']);
     expect(out.replaceAll(/\s+/g, ' ')).toMatch(
-      /Do this With these steps, the check fails in .* No setting prevents mnesia_split_brain.* 1\. .* This fixes \d of the 6 failed cells/,
+      /Do this Even with the fix, "watership test" fails in .* No setting prevents mnesia_split_brain.* 1\. .* This fixes \d of the 6 failed cells/,
     );
   });
 
