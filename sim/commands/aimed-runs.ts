@@ -1,8 +1,8 @@
 /** Plans the runs of a check in which a fault meets a message at its worst instants. */
-import { aimInstants } from '../../runs/aim-instants.ts';
-import type { PlannedSet } from '../../runner/plan.ts';
-import type { Rounds } from '../../runner/rounds.ts';
-import { selectInstantLimits } from '../../analysis/checks/varied-limits.ts';
+import { aimInstants } from '../runs/aim-instants.ts';
+import type { PlannedSet } from '../runner/plan.ts';
+import type { Rounds } from '../runner/rounds.ts';
+import { selectInstantLimits } from '../analysis/checks/varied-limits.ts';
 import { planVariedRun, type VariedRun } from './varied-run.ts';
 
 export function* planAimedRuns(plan: PlannedSet): Rounds<readonly VariedRun[]> {

@@ -1,10 +1,10 @@
 /** Judges a run that a check adds to its own seeds. */
-import { findAcceptedHazards } from '../../analysis/problems/unavoidable-hazards.ts';
-import type { Scenario } from '../../scenario/model.ts';
-import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
-import type { ScenarioRun } from '../../output/scenario-run.ts';
-import { describeRun, getStatedVerdict } from '../../output/describe-run.ts';
-import { excuseChecks } from '../../analysis/checks/stated-verdict.ts';
+import { findAcceptedHazards } from '../analysis/problems/unavoidable-hazards.ts';
+import type { Scenario } from '../scenario/model.ts';
+import type { CheckedExpectation } from '../analysis/result/checked-expectation.ts';
+import type { ScenarioRun } from '../output/scenario-run.ts';
+import { describeRun, getStatedVerdict } from '../output/describe-run.ts';
+import { excuseChecks } from '../analysis/checks/stated-verdict.ts';
 
 /** The run without the failures that the scenario's `accept` covers, and the names that it needed. */
 export function waiveAcceptedHazards(

@@ -1,12 +1,12 @@
 /** A run that a check adds to its own, with another seed or with its faults at other times. */
-import { type FaultVariation } from '../../runs/fault-lengths.ts';
-import type { PlannedSet } from '../../runner/plan.ts';
-import { formatReplayCommand } from '../../engine/replay.ts';
-import { toRereadOptions } from '../../fixes/edits/change.ts';
-import { applyVariation } from '../../fixes/trials/try-variations.ts';
-import type { Expectations, Scenario } from '../../scenario/model.ts';
-import { describeFaultLengths } from '../../output/scorecard/scorecard-words.ts';
-import { describeAim } from '../../output/words/fault-aim.ts';
+import { type FaultVariation } from '../runs/fault-lengths.ts';
+import type { PlannedSet } from '../runner/plan.ts';
+import { formatReplayCommand } from '../engine/replay.ts';
+import { toRereadOptions } from '../fixes/edits/change.ts';
+import { applyVariation } from '../fixes/trials/try-variations.ts';
+import type { Expectations, Scenario } from '../scenario/model.ts';
+import { describeFaultLengths } from '../output/scorecard/scorecard-words.ts';
+import { describeAim } from '../output/words/fault-aim.ts';
 
 export interface VariedRun {
   readonly variation: FaultVariation;
