@@ -9,7 +9,12 @@ import { renderMetricTiles } from './sections/metrics.ts';
 import { renderRulesSection } from './sections/rules.ts';
 import { renderLiveStack } from './sections/stack.ts';
 import { renderKeyEvents } from './sections/key-events.ts';
-import { type PlayedAnswer, renderPlayedHeadline, renderPlayedReasons } from './sections/played-answer.ts';
+import {
+  type PlayedAnswer,
+  type PlayedEdit,
+  renderPlayedHeadline,
+  renderPlayedReasons,
+} from './sections/played-answer.ts';
 import { type ChartData, buildChartData } from './views/chart-data.ts';
 import { frameWholeRun } from './views/scene.ts';
 import { describeHeadline } from '../sim/output/document/run-answer.ts';
@@ -39,8 +44,8 @@ export interface LiveDetails {
   readonly rules: string;
 }
 
-/** `before`: a run to compare with. `isChanged`: the expectations were written for another experiment. */
-export function drawLive(run: RunReport, before: RunReport | null, isChanged: boolean): LiveOutcome {
+/** `before` is a run to compare with. */
+export function drawLive(run: RunReport, before: RunReport | null, edit: PlayedEdit): LiveOutcome {
   const { report } = shortenNames(run);
   const data = buildChartData(report, before && shortenNames(before).report);
   const scene = frameWholeRun(data);
@@ -48,7 +53,7 @@ export function drawLive(run: RunReport, before: RunReport | null, isChanged: bo
   return {
     headline: html`<p class="severity" style="background:var(--${chooseTextColour(tone)})">${label}</p>
       ${renderPlayedHeadline(report)}`.text,
-    reasons: renderPlayedReasons({ report, isChanged, isTried: false }).text,
+    reasons: renderPlayedReasons({ report, ...edit, isTried: false }).text,
     charts: renderLiveStack(scene).text,
     endUs: scene.endUs,
     data,
@@ -70,7 +75,7 @@ export function drawDetails(run: RunReport, isChanged: boolean): LiveDetails {
 }
 
 /** Draws the reasons again, after remedies have been tried. */
-export function drawReasons(run: RunReport, isChanged: boolean): string {
-  const answer: PlayedAnswer = { report: shortenNames(run).report, isChanged, isTried: true };
+export function drawReasons(run: RunReport, edit: PlayedEdit): string {
+  const answer: PlayedAnswer = { report: shortenNames(run).report, ...edit, isTried: true };
   return renderPlayedReasons(answer).text;
 }

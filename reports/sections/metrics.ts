@@ -130,7 +130,9 @@ export function renderMetricTiles(report: RunReport): Html {
       ${renderTile('processed once', formatNumber(report.result.work.processed_once), '', [])}
       ${outcomes.map((outcome) => {
         const style = outcome === 'lost' ? 'is-bad' : 'is-unsure';
-        const checks = outcome === 'lost' ? listChecks('confirmed_lost') : [];
+        // `confirmed_lost` omits a message that another subscriber got, so it may be less than this count.
+        const isSameCount = outcome === 'lost' && counts.lost === report.result.messages.confirmed_lost;
+        const checks = isSameCount ? listChecks('confirmed_lost') : [];
         return renderTile(
           nameOutcome(outcome, vocabulary),
           formatNumber(counts[outcome]),

@@ -4,6 +4,7 @@
  */
 import { describeFailure } from '../../sim/output/words/outcome-words.ts';
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import type { Problem } from '../../sim/scenario/problem.ts';
 import { describeLines } from '../../sim/output/document/tried-changes.ts';
 import { describeVerdict } from '../../sim/output/document/answer.ts';
 import { type Blocks, bullets, details, flatten, paragraph, tint } from '../../sim/output/document/blocks.ts';
@@ -18,10 +19,16 @@ import { describeFailedExpectations } from './answer.ts';
 import { formatCounted } from '../../sim/text/phrases.ts';
 import { describeWorseRun } from '../../sim/output/document/first-screen.ts';
 
-export interface PlayedAnswer {
-  readonly report: RunReport;
+/** What the reader's edits mean for the expectations. */
+export interface PlayedEdit {
   /** True if the expectations were written for another experiment. */
   readonly isChanged: boolean;
+  /** The expectations that the edits have made invalid, which the run has left out. */
+  readonly outdated?: readonly Pick<Problem, 'line' | 'message'>[];
+}
+
+export interface PlayedAnswer extends PlayedEdit {
+  readonly report: RunReport;
   /** True if remedies were searched for. */
   readonly isTried: boolean;
 }
@@ -33,7 +40,7 @@ export function renderPlayedHeadline({ result: { answer } }: RunReport): Html {
 }
 
 /** Why it happened, and what to do. */
-export function renderPlayedReasons({ report, isChanged, isTried }: PlayedAnswer): Html {
+export function renderPlayedReasons({ report, isChanged, outdated = [], isTried }: PlayedAnswer): Html {
   const { answer, notes } = report.result;
   // The command of a worse run would not have the reader's changes.
   const worse = describeWorseRun(answer, false);
@@ -45,9 +52,9 @@ export function renderPlayedReasons({ report, isChanged, isTried }: PlayedAnswer
     <div class="also">
       ${render(isTried && describeLines(answer.do_this?.lines), describeSidelights({ answer, notes }))}
       ${
-        report.expectations.length > 0 &&
+        report.expectations.length + outdated.length > 0 &&
         html`<div class="expected">
-          ${render(isChanged ? describeOlderExpectations(report) : describeExpectations(report))}
+          ${render(isChanged || outdated.length > 0 ? describeOlderExpectations(report, outdated) : describeExpectations(report))}
         </div>`
       }
     </div>`;
@@ -59,15 +66,26 @@ function describeExpectations(report: RunReport): Blocks {
 }
 
 /** Neutral in tone, since the person who changed the experiment may want another outcome. */
-function describeOlderExpectations({ expectations }: RunReport): Blocks {
-  const broken = expectations.filter(({ held }) => !held);
-  const all = formatCounted(expectations.length, 'expectation');
+function describeOlderExpectations(
+  { expectations }: RunReport,
+  outdated: NonNullable<PlayedEdit['outdated']>,
+): Blocks {
+  const broken = [
+    ...expectations
+      .filter(({ held }) => !held)
+      .map((each) => ({ line: each.line, text: describeFailure(each) })),
+    ...outdated.map(({ line, message }) => ({
+      line,
+      text: `Line ${line} can no longer be checked: ${message}.`,
+    })),
+  ].toSorted((a, b) => a.line - b.line);
+  const all = formatCounted(expectations.length + outdated.length, 'expectation');
   if (broken.length === 0)
     return paragraph([
       tint('muted', `The file's ${all} still ${expectations.length === 1 ? 'passes' : 'pass'}.`),
     ]);
   return details(
     { title: `This change breaks ${broken.length} of the file's ${all}` },
-    bullets(broken.map((each) => [{ text: describeFailure(each), link: `L${each.line}` }])),
+    bullets(broken.map(({ line, text }) => [{ text, link: `L${line}` }])),
   );
 }

@@ -3,14 +3,13 @@
  * list of `--set` overrides, so anybody can repeat it.
  */
 import { isStaging } from '../scenario/chaos/clients.ts';
-import { findEndings } from '../scenario/chaos/endings.ts';
+import { findPlannedEndings } from '../scenario/chaos/endings.ts';
 import { listOccurrences, listWrittenRows } from '../scenario/chaos/repeats.ts';
 import { getVerb } from '../scenario/chaos/verbs.ts';
 import type { ChaosRow, Scenario } from '../scenario/model.ts';
 import { formatTime } from '../scenario/units.ts';
 import type { WrittenFault } from '../analysis/sweep/sweep.ts';
 import { isSilentFault } from '../scenario/chaos/traits.ts';
-import { shutsDown } from '../scenario/chaos/hit-nodes.ts';
 import type { FaultAim } from '../analysis/result/message-stage.ts';
 
 /** A new time for a key of the scenario: `--set path=value`. */
@@ -85,7 +84,7 @@ export function describeWrittenFault(scenario: Scenario): WrittenFault | undefin
 export function measureFault({ chaos }: Scenario, row: ChaosRow): FaultWithLength | null {
   const { when, action, forUs } = row;
   if (when.kind !== 'at') return null;
-  const endings = shutsDown(action) ? findRestartRows(row, action.on, chaos) : findEndings(row, chaos);
+  const endings = findPlannedEndings(row, chaos);
   const last = endings.at(-1);
   const ownUs = action.verb === 'rolling_restart' ? action.downtimeUs : forUs;
   const lastsUs = ownUs ?? (last === undefined ? 0 : getTimeUs(last) - when.atUs);
@@ -189,16 +188,6 @@ export function changeTime(path: string, us: number, newUs: number): readonly Ti
 /** Negative for a step that waits for an event. */
 function getTimeUs({ when }: ChaosRow): number {
   return when.kind === 'at' ? when.atUs : -1;
-}
-
-function findRestartRows(row: ChaosRow, node: string, chaos: readonly ChaosRow[]): readonly ChaosRow[] {
-  return chaos
-    .filter(
-      (each) =>
-        each.action.verb === 'start' && each.action.nodes.includes(node) && getTimeUs(each) > getTimeUs(row),
-    )
-    .toSorted((a, b) => getTimeUs(a) - getTimeUs(b))
-    .slice(0, 1);
 }
 
 /** True if the main fault does not last equally long in all these scenarios. */

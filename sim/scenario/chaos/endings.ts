@@ -1,13 +1,28 @@
 /** Finds the steps that end a fault: the `start` after a `kill`, the `heal` after a `cut`. */
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
+import { shutsDown } from './hit-nodes.ts';
 import type { ChaosRow } from './row-model.ts';
-import { EVERY_LINK, isLink } from './verb.ts';
+import { EVERY_LINK, isLink, toHostKeys } from './verb.ts';
 import { getVerb } from './verbs.ts';
 
 /** The rows that end `row`, in the order of time. Empty if the fault ends by itself, or never. */
 export function findEndings(row: ChaosRow, chaos: readonly ChaosRow[]): readonly ChaosRow[] {
+  return findRepairs(row, getVerb(row.action).breaks(row.action), chaos);
+}
+
+/** The same for code that moves steps. It assumes that `rabbitmqctl stop` succeeds, so a `start` ends that too. */
+export function findPlannedEndings(row: ChaosRow, chaos: readonly ChaosRow[]): readonly ChaosRow[] {
+  const { action } = row;
+  return shutsDown(action) ? findRepairs(row, toHostKeys([action.on]), chaos) : findEndings(row, chaos);
+}
+
+function findRepairs(
+  row: ChaosRow,
+  parts: readonly string[],
+  chaos: readonly ChaosRow[],
+): readonly ChaosRow[] {
   if (row.forUs !== null) return [];
-  const left = new Set(getVerb(row.action).breaks(row.action));
+  const left = new Set(parts);
   const endings: ChaosRow[] = [];
   for (const step of left.size === 0 ? [] : listLaterSteps(row, chaos)) {
     const { action } = step;

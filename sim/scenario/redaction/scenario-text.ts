@@ -73,6 +73,16 @@ export function redactScenarioText(text: string): string {
   return redactSource({ text }).text;
 }
 
+/** True if redaction may have changed this text. The value of a hashed header becomes a number, without any mark. */
+export function mayBeRedacted(text: string): boolean {
+  const { hashed } = new ReadHeaders({ text });
+  return (
+    /REDACTED-\d/.test(text) ||
+    text.includes(WITHHELD) ||
+    [...hashed].some((name) => isSecretPath(`publish.headers.${name}`))
+  );
+}
+
 /**
  * Redacts the values of `--set` and its variants among the words of a command line. Without the `source` to which they
  * apply, any header may be read.

@@ -144,7 +144,7 @@ describe.skipIf(browser === null)('the state of the playground', () => {
     await menu.selectOption('for 1s, autoheal');
     await waitForLost(0);
     const words = page.locator('.impact-words', { hasText: /\w/ });
-    expect(await words.innerText()).toContain('some durations lose messages');
+    expect(await words.innerText()).toMatch(/\d of 8 tested durations lose/);
     const cutOff = `[...document.querySelectorAll('.choices button')].filter((each) => each.scrollHeight > each.clientHeight)`;
     expect(await page.evaluate(`${cutOff}.length`)).toBe(0);
   });
@@ -260,7 +260,9 @@ describe.skipIf(browser === null)('the state of the playground', () => {
     await page.evaluate('history.go(history.length - 2)');
     await page.locator('.share code', { hasText: '--seed 7' }).waitFor();
     await button('Start over').click();
-    expect(await page.locator('.share code').innerText()).toBe('npx watership run calm.yaml --seed 1');
+    expect(await page.locator('.share code').innerText()).toBe(
+      'npx watership run calm-redacted.yaml --seed 1',
+    );
 
     await page.goto(link.slice(0, -40));
     await page.getByRole('alert').getByText('This link is incomplete or damaged').waitFor();

@@ -65,8 +65,12 @@ async function chooseSetting(button: Locator): Promise<void> {
   const id = await button.getAttribute('id');
   const page = button.page();
   await button.click();
-  // A control that is still offered must show the choice as the present one, unless the scenario cannot have it.
-  if ((await settle(page)) && (await page.locator(`[id="${id}"][aria-pressed=false]`).count()) > 0)
+  await settle(page);
+  // A control that is still offered must show the choice as the present one, or say why not.
+  if (
+    (await page.locator(`[id="${id}"][aria-pressed=false]`).count()) > 0 &&
+    (await page.locator('.notice').innerText()) === ''
+  )
     throw new Error(`the click on ${id} had no effect`);
 }
 
@@ -124,7 +128,7 @@ export async function settle(page: Page): Promise<boolean> {
   })`);
 }
 
-/** Performs a sequence that ends in a valid scenario, and tells `note` of each action. */
+/** Performs a sequence, and tells `note` of each action. Throws if the page shows an error. */
 export async function playRandomly(page: Page, below: Below, note: (action: string) => void): Promise<void> {
   const actions = Object.entries(ACTIONS);
   for (let left = 1 + below(ACTIONS_MAX); left > 0;) {
@@ -135,10 +139,7 @@ export async function playRandomly(page: Page, below: Below, note: (action: stri
     note(name);
     await perform(await pick(targets, below), below);
     while (below(3) === 0) note(await actInHaste(page, below));
-    // The page shows the error of a change that the scenario does not allow, and the reader takes it back.
-    while (!(await settle(page))) {
-      note('undo an error');
-      await page.locator('[data-part=undo]').click();
-    }
+    if (!(await settle(page)))
+      throw new Error(`${name} led to an error: ${await page.locator('.wrong').innerText()}`);
   }
 }

@@ -21,6 +21,7 @@ import { loadFile, simulate } from '../../simulation.ts';
 import { inFolder, perform } from '../../app/cli/captured.ts';
 import { hashName, share } from '../../share.ts';
 import { playRandomly, settle } from './random-actions.ts';
+import { SPARING_WORKERS } from './sparing-workers.ts';
 
 const SEED = process.env['WATERSHIP_SEED'] ?? '1';
 const SEQUENCES_EACH = 10;
@@ -57,27 +58,6 @@ const scenarios = listBundledScenarios().filter(({ file }) => names.map(toFile).
 const sequences = names.flatMap((name) =>
   Array.from({ length: SEQUENCES_EACH }, (_, nth) => [name, String(nth + 1)] as const),
 );
-
-/**
- * Refuses the questions that only prepare for later: previews, fixes and the runs that warm an engine up. They would
- * take hundreds of runs after each action. A worker starts with its first other question.
- */
-const SPARING_WORKERS = `{
-  const RealWorker = Worker;
-  globalThis.Worker = class extends EventTarget {
-    constructor(url) { super(); this.url = url; }
-    terminate() { this.real?.terminate(); }
-    reply(data) { this.dispatchEvent(new MessageEvent('message', { data })); }
-    postMessage({ id, question }) {
-      const { ask, number } = question;
-      if (ask === 'summary' || ask === 'remedies' || (ask === 'run' && (number < 0 || number === this.lastRun)))
-        return queueMicrotask(() => this.reply({ id, answer: { kind: 'refused', problems: [] } }));
-      if (ask === 'run') this.lastRun = number;
-      this.real ??= Object.assign(new RealWorker(this.url), { onmessage: ({ data }) => this.reply(data) });
-      this.real.postMessage({ id, question });
-    }
-  };
-}`;
 
 /** What a link must restore. The comparison with the run before is no part of it. */
 const READ_VIEW = String.raw`(() => {

@@ -19,6 +19,7 @@ import {
   type PlayState,
 } from '../../../sim/tools/play/state/state.ts';
 import { extractFirstSentence } from '../../../sim/output/words/prose.ts';
+import { findPolicy } from '../../../sim/scenario/queries/queue-policy.ts';
 import { describeCells } from '../../../sim/tools/play/text/descriptions.ts';
 import { locateStep } from '../../../sim/tools/play/text/steps.ts';
 import { LINK_OF_0_1, LINK_OF_2_9 } from './released-links.ts';
@@ -45,7 +46,7 @@ function open(text: string, more: Partial<PlayExperiment> = {}): PlayState {
 }
 
 function act(state: PlayState, ...actions: readonly PlayAction[]): PlayState {
-  return actions.reduce((last, action) => applyAction(last, action) ?? last, state);
+  return actions.reduce((last, action) => applyAction(last, action).state, state);
 }
 
 function choose(control: string, choice: string): PlayAction {
@@ -109,7 +110,68 @@ describe('a matrix', () => {
   });
 });
 
+test('a cell has the expectations that `when` gives it', () => {
+  const text = `${SHOP}matrix: { net_ticktime: [5s, 8s] }\nexpect:\n  lost: 0\n  when:\n    8s: { lost: 3 }\n`;
+  const cells = [0, 1].map((cell) => loadState(act(open(text), { kind: 'configure', cell })));
+  expect(cells.map((each) => each?.expect?.written)).toEqual([{ lost: 0 }, { lost: 3 }]);
+});
+
+describe('an expectation that an edit has made invalid', () => {
+  const LATE = '{ time: 29s, nodes: { a: running } }';
+  const EARLY = '{ time: 1s, nodes: { a: running } }';
+  const REMOVE_FREEZE: readonly PlayAction[] = [{ kind: 'select', step: 2 }, { kind: 'remove' }];
+
+  test.each([
+    `expect:\n  at:\n    - ${LATE}\n    - ${EARLY}\n`,
+    `expect: { at: [${EARLY}, ${LATE}, ${LATE}] }\n`,
+    `expect:\n  any_of: [{ at: [${LATE}] }, { lost: 0 }]\n  all_reached: true\n  at: [${EARLY}]\n`,
+  ])('is left out, and the other lines keep their numbers: %s', (expectations) => {
+    const opened = open(expectations + SHOP);
+    const edited = act(opened, ...REMOVE_FREEZE);
+    expect(listStateSteps(edited).map(({ line }) => line)).toEqual(
+      listStateSteps(opened)
+        .map(({ line }) => line)
+        .slice(0, 2),
+    );
+    expect(loadState(edited)?.expect?.at.map(({ timeUs }) => timeUs)).toEqual([1e6]);
+    expect(loadState(open(save(edited)[0]!.text))?.chaos).toHaveLength(2);
+  });
+
+  test('may have been typed in, but a mistake in the typing is still an error', () => {
+    const type = (row: string) =>
+      act(open(SHOP), { kind: 'type', text: `${SHOP}expect: { at: [${row}] }\n` });
+    expect(listStateSteps(act(type(LATE), ...REMOVE_FREEZE))).toHaveLength(2);
+    expect(loadState(type(LATE.replace('29s', '99s')))).toBeNull();
+  });
+
+  test('stays in the text when a control changes an imported queue', () => {
+    const files = { 'x.json': JSON.stringify({ queues: [{ name: 'x', vhost: '/', durable: true }] }) };
+    const opened = open(`expect:\n  at: [${LATE}]\n${SHOP}definitions: x.json\n`, { files });
+    const state = act(opened, ...REMOVE_FREEZE, choose('queues', 'quorum'));
+    expect(state.text).toContain(LATE);
+    expect(loadState(state)?.topology.queues.map((queue) => queue.arguments['x-queue-type'])).toEqual([
+      'quorum',
+      'quorum',
+    ]);
+  });
+});
+
 describe('a control', () => {
+  test('mirrors the queues of every virtual host, and those that have a policy', () => {
+    const text = `name: x
+nodes: [a, b]
+vhosts: [{ name: shop }]
+queues: [{ name: q }, { name: short }, { name: q, vhost: shop }]
+policies: [{ name: limit, pattern: short, definition: { max-length: 5 } }]
+`;
+    const scenario = loadState(act(open(text), choose('mirrors', 'on all nodes')))!;
+    expect(scenario.topology.queues.map((queue) => findPolicy(scenario, queue)?.definition)).toMatchObject([
+      { 'ha-mode': 'all' },
+      { 'ha-mode': 'all', 'max-length': 5 },
+      { 'ha-mode': 'all' },
+    ]);
+  });
+
   test.each(['type: quorum', 'arguments: { x-queue-type: quorum }'])('keeps the spelling %s', (spelling) => {
     const text = SHOP.replace('declare_on: a', spelling);
     expect(act(open(text), choose('queues', 'classic')).text).toBe(text.replace('quorum', 'classic'));
@@ -132,6 +194,43 @@ describe('a control', () => {
 });
 
 describe('a fault', () => {
+  const openSteps = (...steps: readonly string[]) =>
+    open(
+      `name: x\nnodes: [a, b]\nqueues: [{ name: q }]\nchaos:\n${steps.map((step) => `  - { ${step} }\n`).join('')}`,
+    );
+  const SHARED = ['at: 1s, kill: a', 'at: 2s, kill: b', 'at: 5s, start: [a, b]'];
+
+  test.each<[string, readonly string[], PlayAction, readonly string[]]>([
+    [
+      'leaves the other nodes of its start',
+      SHARED,
+      { kind: 'remove' },
+      ['at: 2s, kill: b', 'at: 5s, start: b'],
+    ],
+    [
+      'stops before a start that it shares',
+      SHARED,
+      { kind: 'move', step: 0, atUs: 9e6 },
+      SHARED.with(0, 'at: 4.9s, kill: a'),
+    ],
+    [
+      'takes along a start that waits for an event',
+      ['at: 1s, kill: a', 'after: { event: node_killed }, start: a', 'at: 3s, freeze: b'],
+      { kind: 'remove' },
+      ['at: 3s, freeze: b'],
+    ],
+    [
+      'ends before it is repeated',
+      ['at: 1s, freeze: a, for: 1s, repeat: 2, every: 5s'],
+      { kind: 'stretch', step: 0, toUs: 9e6 },
+      ['at: 1s, freeze: a, for: 4.9s, repeat: 2, every: 5s'],
+    ],
+  ])('%s', (_, steps, action, expected) => {
+    expect(act(openSteps(...steps), { kind: 'select', step: 0 }, action).text).toBe(
+      openSteps(...expected).text,
+    );
+  });
+
   test('is removed with the step that ends it, and a second removal finds nothing selected', () => {
     const state = act(open(SHOP), ...REMOVE_KILL, { kind: 'remove' });
     expect(listStateSteps(state).map(({ verb }) => verb)).toEqual(['freeze']);
@@ -183,8 +282,8 @@ describe('the saved files', () => {
   test('have the imported files that the scenario names, all in one folder', () => {
     const files = { '../exports/x.json': '{}', 'unused.json': '{}' };
     expect(save(open('name: x\nnodes: [a]\ndefinitions: ../exports/x.json\n', { files }))).toEqual([
-      { name: 'shop.yaml', text: 'name: x\nnodes: [a]\ndefinitions: exports-x.json\n' },
-      { name: 'exports-x.json', text: '{}' },
+      { name: 'shop-redacted.yaml', text: 'name: x\nnodes: [a]\ndefinitions: exports-x-redacted.json\n' },
+      { name: 'exports-x-redacted.json', text: '{}' },
     ]);
   });
 

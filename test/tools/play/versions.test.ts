@@ -1,7 +1,8 @@
 // The played page shows the versions of nodes, and an upgrade is a step like others.
 import { expect, test } from 'vitest';
 import { PlayEngine, type DetailsAnswer, type RunReply } from '../../../sim/tools/play/engine/engine.ts';
-import { addFault, moveOutage, listNodeFaults, stretchOutage } from '../../../sim/tools/play/text/steps.ts';
+import { StepEditor } from '../../../sim/tools/play/text/step-edits.ts';
+import { addFault, listNodeFaults } from '../../../sim/tools/play/text/steps.ts';
 import { buildControls, type Control } from '../../../sim/tools/play/state/controls.ts';
 import { loadChosenCell } from '../../../sim/tools/adapters/playground/experiment.ts';
 import { setValues } from '../../../sim/tools/adapters/playground/rewrite.ts';
@@ -74,10 +75,10 @@ test('the version menu of the play page changes all nodes if each has its own ve
 });
 
 test('an upgrade on the play page can be moved and added, but has no end to drag', () => {
-  const [step] = played(SHOP).ran.steps;
-  const outage = { step: step!, endings: [], endedBy: null };
-  expect(moveOutage(SHOP, outage, 7_000_000)).toBe(SHOP.replace('at: 5s', 'at: 7s'));
-  expect(stretchOutage(SHOP, outage, 30_000_000)).toBeNull();
+  const editor = new StepEditor(SHOP, loadChosenCell({ file: 'shop.yaml', text: SHOP, seed: 1 }));
+  const outage = editor.findOutage(0)!;
+  expect(editor.move(outage, 7_000_000)).toBe(SHOP.replace('at: 5s', 'at: 7s'));
+  expect(editor.stretch(outage, 30_000_000)).toBeNull();
   const upgrade = listNodeFaults('rabbit2', [], '4.2').find(({ label }) => label === 'Upgrade')!;
   const text = addFault(SHOP, upgrade, 20_000_000, 10_000_000)!;
   expect(text).toBe(`${SHOP}  - { at: 20s, upgrade: rabbit2, to: "4.2" }\n`);

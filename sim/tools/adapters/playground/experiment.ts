@@ -1,5 +1,5 @@
 /** Loads a scenario from text alone, because a page and a recording have no files. */
-import { loadScenarios } from '../../../scenario/reading/load-text.ts';
+import { inspect, type Inspection, loadScenarios } from '../../../scenario/reading/load-text.ts';
 import type { Override } from '../../../scenario/settings/overrides.ts';
 import { type ReadDefinitions, redactDefinitions } from '../../../scenario/imports/definitions-text.ts';
 import { ScenarioError } from '../../../scenario/problem.ts';
@@ -12,6 +12,8 @@ export interface PlayExperiment {
   readonly text: string;
   /** The text before any change in the page. Absent if the text was not changed. */
   readonly written?: string;
+  /** True if `expect` was valid when a control last changed the text, and has not been edited since. */
+  readonly wasExpectValid?: boolean;
   /** The text in `file`. Only given if `--set` had changed the scenario before the page was written. */
   readonly stored?: string;
   /** The seed. Null: the scenario's own seed. */
@@ -32,16 +34,30 @@ const EXPECT = /^expect:.*(?:\n(?:[ \t#-].*)?)*/m;
  * True if the experiment was changed and its expectations were not: they were then written for the older experiment.
  */
 export function isChanged({ text, written = text }: PlayExperiment): boolean {
-  return text !== written && EXPECT.exec(text)?.[0].trim() === EXPECT.exec(written)?.[0].trim();
+  return text !== written && hasSameExpectations(text, written);
+}
+
+export function hasSameExpectations(text: string, other: string): boolean {
+  return EXPECT.exec(text)?.[0].trim() === EXPECT.exec(other)?.[0].trim();
 }
 
 /** The scenarios of an experiment, one for each cell of its matrix, with `changes` made first. Throws ScenarioError. */
 export function loadAllCells(
-  { file, text, files = {}, allowUnmodelled = false }: PlaySource,
+  { file, text, files, allowUnmodelled = false }: PlaySource,
   changes: readonly Override[] = [],
   realClients = false,
 ): readonly Scenario[] {
-  const readDefinitions: ReadDefinitions = (_, written, place) => {
+  const readDefinitions = createReader(files);
+  return loadScenarios(file, text, { overrides: changes, allowUnmodelled, realClients, readDefinitions });
+}
+
+/** Loads like `loadAllCells`, but returns the problems, and spends no time on hints. Throws for errors of syntax. */
+export function inspectAllCells({ file, text, files, allowUnmodelled = false }: PlaySource): Inspection {
+  return inspect(file, text, { allowUnmodelled, readDefinitions: createReader(files) });
+}
+
+function createReader(files: PlaySource['files'] = {}): ReadDefinitions {
+  return (_, written, place) => {
     const content = Object.hasOwn(files, written) ? files[written] : undefined;
     if (content !== undefined) return redactDefinitions(written, content);
     const message = `this page does not include ${written}`;
@@ -54,7 +70,6 @@ export function loadAllCells(
       },
     ]);
   };
-  return loadScenarios(file, text, { overrides: changes, allowUnmodelled, realClients, readDefinitions });
 }
 
 /** The scenario of the chosen cell. `realClients`: real clients will connect to it. Throws ScenarioError. */

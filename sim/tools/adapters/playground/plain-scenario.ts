@@ -4,29 +4,41 @@ import { fail } from '../../../kernel/invariant.ts';
 import { tryIfValid } from '../../../fixes/edits/change.ts';
 import { inspectCopy, toWrittenForm } from '../../../fixes/edits/sites.ts';
 import { createPatch } from '../../../fixes/patch-file/patch.ts';
+import { rewriteScenario } from '../../../fixes/patch-file/rewrite-scenario.ts';
 import { isSameData } from '../../../fixes/patch-file/rewrite-yaml.ts';
 import type { FieldValue, Scenario } from '../../../scenario/model.ts';
 import { type Override, parseOverride } from '../../../scenario/settings/overrides.ts';
 import { UNSET } from '../../../scenario/settings/setting.ts';
 import { readScenarioDocument } from '../../../scenario/spelling/normalise.ts';
+import { replacePath } from '../../../scenario/text/data-paths.ts';
 import { readKeyText } from '../../../scenario/text/document.ts';
 import { findChosenCell, loadAllCells, type PlayExperiment, type PlaySource } from './experiment.ts';
+import { type EditedSource, loadEdited } from './load-edited.ts';
 import { type PathValue, removeValue, setValue, setValues, toPathValue } from './rewrite.ts';
 
 /** The text with these values, in their order. Null if one of them has no place. */
-export function changeValues(source: PlaySource, values: readonly PathValue[]): string | null {
+export function changeValues(source: EditedSource, values: readonly PathValue[]): string | null {
   const patched = source.files && tryIfValid(() => patchImporting(source, values));
   return patched ?? setValues(source.text, values);
 }
 
 /** A row of an imported file is not in the text. A patch knows these rows, and adds one that replaces it. */
-function patchImporting(source: PlaySource, values: readonly PathValue[]): string | null {
-  const scenario = loadAllCells(source)[0]!;
+function patchImporting(source: EditedSource, values: readonly PathValue[]): string | null {
+  const scenario = loadEdited(source).scenarios[0]!;
   const set = values.map(([path, value]) => `${path}=${value === UNSET ? value : JSON.stringify(value)}`);
-  const [wanted] = inspectCopy(scenario, source.text, set.map(parseOverride)).written();
+  const [wanted] = inspectCopy(scenario, scenario.source.text, set.map(parseOverride)).written();
   if (isSameData(wanted, toWrittenForm(scenario))) return source.text;
   const patch = createPatch(scenario, set);
-  return patch && patch.lines.flatMap(({ sign, text }) => (sign === '-' ? [] : text)).join('');
+  if (patch === null) return null;
+  // The unchanged lines come from the source, because the patch lacks the outdated expectations.
+  const lines = source.text.split(/(?<=\n)/).values();
+  return patch.lines
+    .flatMap(({ sign, text }) => {
+      if (sign === '+') return text;
+      const { value = '' } = lines.next();
+      return sign === '-' ? [] : value;
+    })
+    .join('');
 }
 
 /** The text with the changes of `--set`. Throws if one has no place, which cannot happen if it was loaded with them. */
@@ -69,12 +81,16 @@ export function findCellIndex(experiment: PlayExperiment): number {
 }
 
 /** The text of one cell, without the matrix. A text without that cell, or with errors, stays as it is. */
-export function writeCell(source: PlaySource, index: number): string {
+export function writeCell(source: EditedSource, index: number): string {
   const cell = listCells(source.text)[index];
-  const scenario = cell && tryIfValid(() => loadAllCells(source)[index]);
+  const scenario = cell && tryIfValid(() => loadEdited(source).scenarios[index]);
   if (!cell || !scenario) return source.text;
-  const text = removeValue(source.text, ['matrix']);
-  const { hazard } = scenario.expect ?? {};
+  const { hazard, isOfCell, written } = scenario.expect ?? {};
+  // `expect.when` needs the matrix, so the cell gets the expectations that apply to it.
+  const own = isOfCell
+    ? rewriteScenario(source.text, (data) => replacePath(data, ['expect'], written))
+    : source.text;
+  const text = removeValue(own, ['matrix']);
   // The expectation of a hazard names the cells in which it occurs, and these are gone.
   const expecting =
     hazard === undefined ? text : removeValue(text, ['expect', 'hazard', ...(hazard.here ? ['cells'] : [])]);

@@ -12,33 +12,14 @@ import type { RunReport } from '../../../output/report-data/format/run-report.ts
 import { toOverrides } from '../../../fixes/edits/change.ts';
 import { fixRun } from '../../../fixes/fix-run.ts';
 import type { ScenarioRunner } from '../../../fixes/trials/trials.ts';
-import { findEndings } from '../../../scenario/chaos/endings.ts';
-import { listWrittenRows } from '../../../scenario/chaos/repeats.ts';
-import { describeStep } from '../../../scenario/chaos/step-text.ts';
-import type { ChaosVerb } from '../../../scenario/chaos/actions.ts';
-import { getVerb } from '../../../scenario/chaos/verbs.ts';
 import type { Scenario } from '../../../scenario/model.ts';
+import type { Problem } from '../../../scenario/problem.ts';
+import { type ChaosStep, listSteps } from './chaos-steps.ts';
 import { isChanged, loadAllCells, type PlayExperiment } from './experiment.ts';
 import { type PlaySummary, summariseResult } from './summary.ts';
 import { buildRunAnswer } from '../../../output/describe-run.ts';
 import type { ScenarioRun } from '../../../output/scenario-run.ts';
 import { describeFix } from '../../../output/advice/describe-fix.ts';
-
-/** A step of `chaos`, with its place in the file and its time. */
-export interface ChaosStep {
-  readonly index: number;
-  readonly line: number;
-  readonly verb: ChaosVerb;
-  /** The time of the step. Null if the step waits for an event. */
-  readonly atUs: number | null;
-  readonly forUs: number | null;
-  readonly takesFor: boolean;
-  /** The indexes of the steps that end this one. */
-  readonly endings: readonly number[];
-  readonly words: string;
-  /** What the step does, as JSON. It stays the same when the step is moved. */
-  readonly action: string;
-}
 
 /** The answer and the charts of a run. They are quick enough to draw while a fault is dragged. */
 export interface PlayedOutcome extends LiveOutcome {
@@ -67,6 +48,8 @@ export interface PlayedDetails extends LiveDetails {
 
 interface PlayedRunData {
   readonly experiment: PlayExperiment;
+  /** The expectations that were left out, because an edit has made them invalid. */
+  readonly outdated: readonly Problem[];
   readonly run: Pick<ScenarioRun, 'result' | 'narration' | 'causes' | 'problems' | 'events'>;
   readonly report: RunReport;
   /** Runs a changed scenario with the seed of this run. */
@@ -82,9 +65,9 @@ export class PlayedRun {
 
   /** `before` is the run that the charts compare this one with. */
   describeOutcome(before: PlayedRun | null): PlayedOutcome {
-    const { experiment, run, report } = this.kept;
+    const { experiment, outdated, run, report } = this.kept;
     return {
-      ...drawLive(report, before && before.kept.report, isChanged(experiment)),
+      ...drawLive(report, before && before.kept.report, { isChanged: isChanged(experiment), outdated }),
       seed: run.result.seed,
       summary: summariseResult(run.result),
       steps: listSteps(this.scenario),
@@ -106,9 +89,11 @@ export class PlayedRun {
    * in between. It returns null until the search ends, and then the outcome's `reasons` with the advice.
    */
   startFixSearch(): () => string | null {
-    const { experiment, run, report, runVariant } = this.kept;
+    const { experiment, outdated, run, report, runVariant } = this.kept;
+    // This text lacks the outdated expectations.
+    const { text } = this.scenario.source;
     const runner: ScenarioRunner = {
-      read: (reading) => loadAllCells(experiment, toOverrides(reading)),
+      read: (reading) => loadAllCells({ ...experiment, text }, toOverrides(reading)),
       run: runVariant,
       command: () => '',
     };
@@ -126,26 +111,10 @@ export class PlayedRun {
             }),
           },
         },
-        isChanged(experiment),
+        { isChanged: isChanged(experiment), outdated },
       );
     };
   }
-}
-
-export function listSteps({ chaos }: Scenario): readonly ChaosStep[] {
-  return listWrittenRows(chaos).map((row) => ({
-    index: row.index,
-    line: row.line,
-    verb: row.action.verb,
-    forUs: row.forUs,
-    atUs: row.when.kind === 'at' ? row.when.atUs : null,
-    // Without `for`, a kill is over at once, and its outage lasts until another step ends it.
-    takesFor:
-      getVerb(row.action).takesFor && (row.forUs !== null || getVerb(row.action).endWith === undefined),
-    endings: findEndings(row, chaos).map(({ index }) => index),
-    words: describeStep(row.action, row.forUs).shown.began,
-    action: JSON.stringify(row.action),
-  }));
 }
 
 function listNodes({ nodes, rabbitmq }: Scenario, { nodeLanes }: RunReport): readonly PlayedNode[] {

@@ -102,12 +102,16 @@ export function removeRow(text: string, list: string, index: number): string | n
   const rows = pair?.value;
   if (!isMap(root) || !isSeq(rows) || rows.items[index] === undefined) return null;
   const isLast = rows.items.length === 1;
-  let hasAnchor = false;
-  eachNode(rows.items[index], ({ anchor }) => (hasAnchor ||= anchor !== undefined));
   // Other rows may use an anchor of this one.
-  if (hasAnchor) return setValue(text, isLast ? list : `${list}.${index}`, UNSET);
+  if (hasAnchor(rows.items[index])) return setValue(text, isLast ? list : `${list}.${index}`, UNSET);
   const [owner, removed] = isLast ? [root, pair] : [rows, rows.items[index]];
   return applySplices(text, new YamlWriter(text).remove(owner, new Set([removed])));
+}
+
+export function hasAnchor(node: unknown): boolean {
+  let isFound = false;
+  eachNode(node, ({ anchor }) => (isFound ||= anchor !== undefined));
+  return isFound;
 }
 
 function tryReadDocument(text: string): SourceDocument | null {

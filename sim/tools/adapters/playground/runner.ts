@@ -4,8 +4,13 @@ import { runToVerdict } from '../../../engine/run-to-verdict.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import type { Override } from '../../../scenario/settings/overrides.ts';
 import type { CheckedExpectation } from '../../../analysis/result/checked-expectation.ts';
-import { isChanged, loadChosenCell, type PlayExperiment } from './experiment.ts';
-import { removeAllExpectations, removeExpectations } from './stale-expectations.ts';
+import { findChosenCell, isChanged, loadChosenCell, type PlayExperiment } from './experiment.ts';
+import { loadEdited } from './load-edited.ts';
+import {
+  removeAllExpectations,
+  removeExpectations,
+  removeOutdatedExpectations,
+} from './stale-expectations.ts';
 import { PlayedRun } from './played-run.ts';
 import { type PlaySummary, summariseResult } from './summary.ts';
 import { type RunView, drawRunView } from '../../../../reports/sketch/run-view.ts';
@@ -22,10 +27,12 @@ export class PlayRunner {
 
   /** Runs the experiment, and keeps what is needed to draw the run and to search for a fix. */
   run(experiment: PlayExperiment): PlayedRun {
-    const scenario = loadChosenCell(experiment);
+    const { scenarios, outdated } = loadEdited(experiment);
+    const scenario = findChosenCell(scenarios, experiment);
     const { result, narration, causes, problems, events, report } = this.simulate(scenario, experiment, true);
     return new PlayedRun(scenario, {
       experiment,
+      outdated,
       run: { result, narration, causes, problems, events },
       report: report!(''),
       runVariant: (variant, seed = result.seed) => this.simulate(variant, { ...experiment, seed }, false),
@@ -34,7 +41,8 @@ export class PlayRunner {
 
   /** The outcome in a few words. Quicker than `run`. */
   summarise(experiment: PlayExperiment): PlaySummary {
-    return summariseResult(this.simulate(loadChosenCell(experiment), experiment, false).result);
+    const scenario = findChosenCell(loadEdited(experiment).scenarios, experiment);
+    return summariseResult(this.simulate(scenario, experiment, false).result);
   }
 
   /**
@@ -42,15 +50,17 @@ export class PlayRunner {
    * `firstSeed`.
    */
   omitStaleExpectations(experiment: PlayExperiment, firstSeed: number | null): string {
-    const { text, written = text } = experiment;
-    const failed = isChanged(experiment) ? this.listFailedChecks(experiment) : [];
+    const { written = experiment.text } = experiment;
+    const loaded = loadEdited(experiment);
+    const text = removeOutdatedExpectations(experiment.text, loaded.text, loaded.outdated);
+    const failed = isChanged(experiment) ? this.listFailedChecks({ ...experiment, text }) : [];
     if (failed.length === 0) return text;
     const failedBefore = this.listFailedChecks({ ...experiment, text: written, seed: firstSeed }).map(
-      ({ path }) => path.join(),
+      identifyCheck,
     );
     const rest = removeExpectations(
       text,
-      failed.filter(({ path }) => !failedBefore.includes(path.join())),
+      failed.filter((check) => !failedBefore.includes(identifyCheck(check))),
     );
     // What remains of `expect` still rules out every gap and all damage that it does not name.
     const isStale =
@@ -84,4 +94,9 @@ export class PlayRunner {
       ...(onProgress && { onProgress }),
     });
   }
+}
+
+/** A row of a list is known by what it expects, because its number changes when an outdated row is removed. */
+function identifyCheck({ path, expected }: CheckedExpectation): string {
+  return path.map((step) => (typeof step === 'number' ? expected : step)).join();
 }

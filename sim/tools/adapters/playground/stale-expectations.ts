@@ -1,12 +1,15 @@
 /** Takes expectations out of a scenario's text, and leaves a comment in their place. */
 import type { CheckedExpectation } from '../../../analysis/result/checked-expectation.ts';
+import type { Problem } from '../../../scenario/problem.ts';
 import { readScenarioYaml } from '../../../scenario/spelling/normalise.ts';
 import { readPath } from '../../../scenario/text/data-paths.ts';
 import type { Data, Path } from '../../../scenario/text/document.ts';
 import { removeValue } from './rewrite.ts';
 
-/** Keys of `expect` whose parts mean nothing on their own. */
-const INDIVISIBLE: readonly unknown[] = ['any_of', 'hazard'];
+/** True for the keys of `expect` whose parts mean nothing on their own. */
+export function isIndivisible(path: Path): boolean {
+  return path.length === 2 && (path[1] === 'any_of' || path[1] === 'hazard');
+}
 
 /** Removes those of the checks that the text spells out. */
 export function removeExpectations(text: string, checks: readonly CheckedExpectation[]): string {
@@ -24,6 +27,21 @@ export function removeExpectations(text: string, checks: readonly CheckedExpecta
   return `${paths.reduce(removeValue, text).trimEnd()}\n${comments.join('')}`;
 }
 
+/** `blanked` is `text` as `loadEdited` returns it. The blanks go, and a comment says why each expectation did. */
+export function removeOutdatedExpectations(
+  text: string,
+  blanked: string,
+  outdated: readonly Problem[],
+): string {
+  if (outdated.length === 0) return text;
+  const lines = text.split('\n');
+  const kept = blanked.split('\n').filter((line, nth) => line === lines[nth] || line.trim() !== '');
+  const comments = outdated.map(
+    ({ message }) => `# An expectation was removed: ${message.replaceAll(/\s+/g, ' ')}\n`,
+  );
+  return `${kept.join('\n').trimEnd()}\n${comments.join('')}`;
+}
+
 /** Without `expect`, `run` only asks a question, and `test` still fails on any damage. */
 export function removeAllExpectations(text: string): string {
   return `${removeValue(text, ['expect']).trimEnd()}\n# The expectations were written for the scenario before its changes.\n`;
@@ -34,7 +52,7 @@ function findWrittenPart(data: Data, path: Path): Path {
   const length = path.findIndex(
     (_, nth) =>
       typeof path[nth - 1] === 'number' ||
-      (nth === 2 && INDIVISIBLE.includes(path[1])) ||
+      isIndivisible(path.slice(0, nth)) ||
       readPath(data, path.slice(0, nth + 1)) === undefined,
   );
   return length === -1 ? path : path.slice(0, length);

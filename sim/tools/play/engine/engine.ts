@@ -108,8 +108,8 @@ export class PlayEngine {
   }
 
   private summarise(state: PlayState, action: PlayAction): EngineReply {
-    const changed = applyAction(state, action);
-    if (changed === null) return { kind: 'refused', problems: [] };
+    const { state: changed, isRefused } = applyAction(state, action);
+    if (isRefused) return { kind: 'refused', problems: [] };
     return { kind: 'summary', summary: this.runner.summarise(toExperiment(changed)) };
   }
 

@@ -6,13 +6,14 @@
  */
 import { element } from '../../../../reports/script/dom.ts';
 import type { DrawnAxis } from '../../../../reports/script/played-charts.ts';
-import type { ChaosStep } from '../../adapters/playground/played-run.ts';
+import type { ChaosStep } from '../../adapters/playground/chaos-steps.ts';
 import type { RunReply } from '../engine/engine.ts';
-import type { PlayAction } from '../state/actions.ts';
+import type { DragAction, PlayAction } from '../state/actions.ts';
 import {
   chooseGrid,
   findOutage,
   findOutageEndUs,
+  floorToGrid,
   formatScenarioTime,
   type OutageSteps,
   roundToGrid,
@@ -25,10 +26,14 @@ interface AxisActions {
   /** The index of the selected step among the drawn ones. */
   readonly findSelected: () => number | null;
   readonly act: (action: PlayAction) => void;
+  /** The time that the step can reach. */
+  readonly limit: (action: DragAction) => number;
   /** Called during a drag with all that it has changed so far. Null if that is nothing. */
-  readonly drag: (action: PlayAction | null) => void;
+  readonly drag: (action: DragAction | null) => void;
   /** Called at the end of a drag. The whole drag is one change. */
   readonly drop: () => void;
+  /** True if no run is due, so that the drawn faults are where the text has them. */
+  readonly isCurrent: () => boolean;
   readonly reveal: (line: number) => void;
   /** Called when the button that has the focus goes away. */
   readonly passFocus: () => void;
@@ -41,6 +46,15 @@ interface HeldFault {
   readonly canStretch: boolean;
 }
 
+/** Where a fault has been moved to, before the outcome shows it there. */
+interface MovedFault {
+  readonly index: number;
+  readonly fromUs: number;
+  readonly toUs: number;
+  /** The time that was changed. */
+  readonly changedUs: number;
+}
+
 /** A shorter movement counts as a click. */
 const DRAG_MIN_PX = 3;
 
@@ -49,6 +63,7 @@ export class FaultAxis {
   private holds: HTMLElement = element('div');
   private isHeld = false;
   private axis: DrawnAxis | null = null;
+  private moved: MovedFault | null = null;
   /** Where the reader has put the focus, if on the axis. A drawing removes the element that has it. */
   private focused: 'step' | 'moment' | null = null;
   private readonly next = new MomentSlider();
@@ -77,6 +92,7 @@ export class FaultAxis {
   /** Draws the charts of a run by `draw` and lays the buttons over them. */
   show(ran: RunReply, draw: () => DrawnAxis): void {
     this.ran = ran;
+    if (!this.isHeld) this.moved = null;
     const axis = draw();
     // Zoomed charts already have their buttons.
     if (!axis.plot.contains(this.holds)) this.lay(axis);
@@ -104,6 +120,7 @@ export class FaultAxis {
     });
     this.holds = holds;
     next.show(ran.endUs, axis);
+    this.placeHandles();
     this.markSelected();
     this.keepFocus();
   }
@@ -128,6 +145,52 @@ export class FaultAxis {
     );
   }
 
+  /** Puts each button on its fault. That of a moved fault goes ahead, because a run may take seconds. */
+  private placeHandles(): void {
+    const { fromUs: firstUs, endUs } = this.axis!;
+    const percent = (us: number): string =>
+      `${(100 * (Math.min(Math.max(us, firstUs), endUs) - firstUs)) / (endUs - firstUs)}%`;
+    for (const held of listHeldFaults(this.ran!)) {
+      const moved = this.moved?.index === held.step.index ? this.moved : null;
+      const { fromUs, toUs } = moved ?? held;
+      const [hold, end] = this.holds.querySelectorAll<HTMLElement>(`[data-step="${held.step.index}"]`);
+      if (hold === undefined) continue;
+      hold.style.left = percent(fromUs);
+      hold.style.width = `calc(${percent(toUs)} - ${percent(fromUs)})`;
+      if (moved === null) delete hold.dataset['moved'];
+      else hold.dataset['moved'] = formatScenarioTime(moved.changedUs);
+      if (end !== undefined) end.style.left = percent(toUs);
+    }
+  }
+
+  /** Shows the fault of the drawn step `index` where `action` takes it. */
+  private showMoved(index: number, outage: OutageSteps, action: DragAction | null): void {
+    const { step, endedBy } = outage;
+    const atUs = step.atUs ?? 0;
+    const endUs = findOutageEndUs(outage, this.ran!.endUs);
+    const hasEnd = step.takesFor || endedBy !== null;
+    this.moved = null;
+    if (action !== null && (action.kind === 'move' || hasEnd)) {
+      const changedUs = this.actions.limit(action);
+      // An ending that other faults share stays, and so does the end of the run.
+      const keepsEnd = hasEnd && step.forUs === null && !outage.endings.some((each) => each === endedBy);
+      const toUs = keepsEnd ? endUs : endUs + changedUs - atUs;
+      this.moved = {
+        index,
+        changedUs,
+        ...(action.kind === 'move' ? { fromUs: changedUs, toUs } : { fromUs: atUs, toUs: changedUs }),
+      };
+    }
+    this.placeHandles();
+  }
+
+  /** A change that was refused, or that changed nothing, gets no outcome to put the fault back. */
+  private forgetIdleMove(): void {
+    if (!this.actions.isCurrent()) return;
+    this.moved = null;
+    this.placeHandles();
+  }
+
   /** Gives the focus back to what had it before the drawing. It never takes the focus from another element. */
   private keepFocus(): void {
     const { focused } = this;
@@ -143,10 +206,7 @@ export class FaultAxis {
     const place = findFault(step, axis.faults);
     if (place === undefined || step.atUs === null) return [];
     const box = `top:${place.topPx}px;height:${place.heightPx}px;`;
-    const { endUs } = axis;
-    const lengthUs = endUs - axis.fromUs;
-    const percent = (us: number): string =>
-      `${(100 * (Math.min(Math.max(us, axis.fromUs), endUs) - axis.fromUs)) / lengthUs}%`;
+    const lengthUs = axis.endUs - axis.fromUs;
     const length = toUs > fromUs ? `, until ${formatScenarioTime(roundToGrid(toUs, 1_000))}` : '';
     const form = chooseHandleClass(held);
     // Shorter faults lie on top, so that they stay clickable over a long one.
@@ -155,7 +215,7 @@ export class FaultAxis {
       type: 'button',
       class: `hold ${form}`,
       'data-step': step.index,
-      style: `${box}left:${percent(fromUs)};width:calc(${percent(toUs)} - ${percent(fromUs)});z-index:${layer}`,
+      style: `${box}z-index:${layer}`,
       title: `${step.words}\nDrag to move. Delete removes it.`,
       'aria-label': `${step.words}, at ${formatScenarioTime(step.atUs)}${length}. Arrow keys move it, ${canStretch ? 'Shift and arrow keys resize it, ' : ''}Delete removes it.`,
     });
@@ -167,7 +227,7 @@ export class FaultAxis {
       class: 'hold-end',
       tabindex: -1,
       'data-step': step.index,
-      style: `${box}left:${percent(toUs)};z-index:${layer}`,
+      style: `${box}z-index:${layer}`,
       title: 'Drag to resize',
       'aria-hidden': 'true',
     });
@@ -190,7 +250,7 @@ export class FaultAxis {
       event.preventDefault();
       button.focus({ preventScroll: true });
       this.focused = 'step';
-      this.hold(event.clientX, outage, isEnd);
+      this.hold(event.clientX, index, outage, isEnd);
     });
   }
 
@@ -206,11 +266,15 @@ export class FaultAxis {
       return actions.passFocus();
     }
     const byUs = gridSteps * chooseGrid(this.ran!.endUs);
-    actions.act(this.toShift(outage, event.shiftKey, (us) => Math.max(0, us + byUs)));
+    // A fault without an end lasts until the end of the run, which is no round time.
+    const action = this.toShift(outage, event.shiftKey, (us) => roundToGrid(us + byUs, 1_000));
+    this.showMoved(index, outage, action);
+    actions.act(action);
+    this.forgetIdleMove();
   }
 
   /** The action that gives the beginning or the end of an outage another time. */
-  private toShift(outage: OutageSteps, isEnd: boolean, shift: (us: number) => number): PlayAction {
+  private toShift(outage: OutageSteps, isEnd: boolean, shift: (us: number) => number): DragAction {
     const { index: step, atUs } = outage.step;
     return isEnd
       ? { kind: 'stretch', step, toUs: shift(findOutageEndUs(outage, this.ran!.endUs)) }
@@ -218,7 +282,7 @@ export class FaultAxis {
   }
 
   /** Follows a drag until the pointer is released, although the button is drawn again with each outcome. */
-  private hold(startX: number, outage: OutageSteps, isEnd: boolean): void {
+  private hold(startX: number, index: number, outage: OutageSteps, isEnd: boolean): void {
     const { fromUs, endUs } = this.axis!;
     const gridUs = chooseGrid(endUs - fromUs);
     const { width } = this.holds.getBoundingClientRect();
@@ -226,13 +290,19 @@ export class FaultAxis {
     const follow = ({ clientX }: PointerEvent): void => {
       const px = clientX - startX;
       const shift = (us: number): number =>
-        Math.min(roundToGrid(us + (px / width) * (endUs - fromUs), gridUs), isEnd ? Infinity : endUs);
-      this.actions.drag(Math.abs(px) < DRAG_MIN_PX ? null : this.toShift(outage, isEnd, shift));
+        Math.min(
+          roundToGrid(us + (px / width) * (endUs - fromUs), gridUs),
+          isEnd ? Infinity : floorToGrid(endUs, gridUs),
+        );
+      const action = Math.abs(px) < DRAG_MIN_PX ? null : this.toShift(outage, isEnd, shift);
+      this.actions.drag(action);
+      this.showMoved(index, outage, action);
     };
     const release = (): void => {
       listening.abort();
       this.isHeld = false;
       this.actions.drop();
+      this.forgetIdleMove();
     };
     this.isHeld = true;
     addEventListener('pointermove', follow, { signal: listening.signal });

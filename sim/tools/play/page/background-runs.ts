@@ -3,11 +3,11 @@ import { element, fill, whenClicked } from '../../../../reports/script/dom.ts';
 import { html } from '../../../../reports/page/markup.ts';
 import type { EngineReply, NumberedExperiment, EngineRequest, RunReply } from '../engine/engine.ts';
 import { type PlaySummary, tallySeeds } from '../../adapters/playground/summary.ts';
-import type { ChaosStep } from '../../adapters/playground/played-run.ts';
+import type { ChaosStep } from '../../adapters/playground/chaos-steps.ts';
 import { isRepairStep } from '../../../scenario/chaos/verbs.ts';
 import type { PlayAction } from '../state/actions.ts';
 import type { PlayState } from '../state/state.ts';
-import { formatStepTitle } from '../text/steps.ts';
+import { formatStepTitle, roundToGrid } from '../text/steps.ts';
 import { listHeldFaults } from './axis.ts';
 import type { EngineWorker } from './engines.ts';
 import { type ImpactCell, ImpactMap, type Try } from './impact-map.ts';
@@ -109,7 +109,7 @@ export class BackgroundRuns {
       const summary = signal.aborted
         ? null
         : await summarise({ kind: 'place', step: this.mapped!.index, ...cell });
-      return signal.aborted ? null : summary;
+      return signal.aborted ? 'dropped' : summary;
     };
     const lateUs = hasMap ? await this.map.findTooLate(attempt) : null;
     if (lateUs !== null) this.tooLate(lateUs);
@@ -141,7 +141,8 @@ export class BackgroundRuns {
       ),
     );
     this.mapped = { steps: ran.steps, index: chosen.step.index };
-    const forUs = chosen.canStretch ? chosen.toUs - chosen.fromUs : 0;
+    // A fault without an end lasts until the end of the run, which is no round time.
+    const forUs = chosen.canStretch ? roundToGrid(chosen.toUs - chosen.fromUs, 1_000) : 0;
     this.map.show(ran, { atUs: chosen.fromUs, forUs });
     return true;
   }

@@ -1,6 +1,6 @@
 /** The menu of all steps, with a button that removes the selected one. It also has the steps that have no bar. */
 import { element, fill } from '../../../../reports/script/dom.ts';
-import type { ChaosStep } from '../../adapters/playground/played-run.ts';
+import type { ChaosStep } from '../../adapters/playground/chaos-steps.ts';
 import { formatStepTitle } from '../text/steps.ts';
 import { enable, type PageParts } from './parts.ts';
 

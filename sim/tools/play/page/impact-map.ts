@@ -3,6 +3,7 @@ import { element, fill, whenClicked } from '../../../../reports/script/dom.ts';
 import { type Html, html } from '../../../../reports/page/markup.ts';
 import type { RunReply } from '../engine/engine.ts';
 import { type PlaySummary, findWorstOutcome } from '../../adapters/playground/summary.ts';
+import { capitalise, formatCounted } from '../../../text/phrases.ts';
 import { arrowsWithin, refill } from './arrows.ts';
 import { chooseGrid, roundToGrid, formatScenarioTime } from '../text/steps.ts';
 
@@ -24,8 +25,12 @@ export interface ImpactCell {
   readonly forUs: number;
 }
 
-/** Returns the outcome with the fault in this cell. Null if the experiment cannot be run, or is no longer wanted. */
-export type Try = (cell: ImpactCell) => Promise<PlaySummary | null>;
+/** Returns the outcome with the fault in this cell. Null if that cannot run, `dropped` if it is not wanted now. */
+export type Try = (cell: ImpactCell) => Promise<PlaySummary | null | 'dropped'>;
+
+interface TriedCell extends ImpactCell {
+  readonly summary: PlaySummary;
+}
 
 export class ImpactMap {
   private readonly words = element('p', { class: 'impact-words', role: 'status' });
@@ -97,37 +102,29 @@ export class ImpactMap {
   async findTooLate(attempt: Try): Promise<number | null> {
     const { atUs, forUs: presentUs } = this.present;
     if (presentUs === 0) return null;
-    const lengths = this.cells.filter((cell) => cell.atUs === atUs).toReversed();
-    const outcomes: PlaySummary[] = [];
-    for (const cell of lengths) {
-      const summary = await attempt(cell);
-      if (summary === null) return null;
-      this.put(cell, summary);
-      outcomes.push(summary);
-    }
-    const lossy = outcomes.map(({ gone }) => gone > 0);
-    const first = lossy.lastIndexOf(false) + 1;
-    const longest = formatScenarioTime(lengths.at(-1)!.forUs);
-    if (first === lengths.length) {
-      this.words.textContent = lossy.includes(true)
-        ? `Starting at ${formatScenarioTime(atUs)}, some durations lose messages, but the longest do not.`
-        : `Starting at ${formatScenarioTime(atUs)}, no tested duration up to ${longest} loses or drops messages. Worst outcome: ${findWorstOutcome(outcomes)?.words}.`;
+    const tried = await this.tryCells(this.cells.filter((cell) => cell.atUs === atUs).toReversed(), attempt);
+    if (tried === null) return null;
+    const first = tried.findIndex(({ summary }) => summary.gone > 0);
+    const starting = `Starting at ${formatScenarioTime(atUs)}`;
+    if (first === -1 || tried.slice(first).some(({ summary }) => summary.gone === 0)) {
+      this.words.textContent = `${starting}, ${countLossy(tried, 'duration')}`;
       return null;
     }
-    let harmlessUs = lengths[first - 1]?.forUs ?? 0;
-    let tooLongUs = lengths[first]!.forUs;
+    let harmlessUs = tried[first - 1]?.forUs ?? 0;
+    let tooLongUs = tried[first]!.forUs;
     while (tooLongUs - harmlessUs > this.gridUs) {
       const forUs = roundToGrid((harmlessUs + tooLongUs) / 2, this.gridUs);
       const summary = await attempt({ atUs, forUs });
-      if (summary === null) return null;
+      if (summary === 'dropped') return null;
+      if (summary === null) break;
       if (summary.gone > 0) tooLongUs = forUs;
       else harmlessUs = forUs;
     }
     const late = formatScenarioTime(atUs + tooLongUs);
     this.words.textContent =
       harmlessUs === 0
-        ? `Starting at ${formatScenarioTime(atUs)}, even the shortest tested duration loses or drops messages.`
-        : `If the fault ends by ${formatScenarioTime(atUs + harmlessUs)}, no messages are lost or dropped. If it lasts until ${late} or later, some are.`;
+        ? `${starting}, even the shortest tested duration loses or drops messages.`
+        : `If the fault ends by ${formatScenarioTime(atUs + harmlessUs)}, no messages are lost or dropped. If it lasts until ${late} or later, some are.${describeOtherDamage(tried)}`;
     return atUs + tooLongUs;
   }
 
@@ -135,31 +132,35 @@ export class ImpactMap {
   async fillIn(attempt: Try): Promise<void> {
     const isMoment = this.present.forUs === 0;
     const rest = this.cells.filter(({ atUs }) => isMoment || atUs !== this.present.atUs);
-    const lossy: (readonly [lost: number, atUs: number])[] = [];
-    let tried = 0;
-    for (const turn of [0, 2, 1, 3])
-      for (const cell of rest.filter((_, index) => index % 4 === turn)) {
-        const summary = await attempt(cell);
-        if (summary === null) continue;
-        tried += 1;
-        this.put(cell, summary);
-        if (summary.gone > 0) lossy.push([summary.gone, cell.atUs]);
-      }
-    if (!isMoment || tried === 0) return;
-    const [worst] = lossy.toSorted(([a], [b]) => b - a);
-    this.words.textContent =
-      worst === undefined
-        ? `None of ${tried} tested start times loses or drops messages.`
-        : `Messages are lost or dropped at ${lossy.length} of ${tried} start times. The worst is ${formatScenarioTime(worst[1])}.`;
+    const ordered = [0, 2, 1, 3].flatMap((turn) => rest.filter((_, index) => index % 4 === turn));
+    const tried = await this.tryCells(ordered, attempt);
+    if (!isMoment || tried === null) return;
+    const [most] = tried.toSorted((a, b) => b.summary.gone - a.summary.gone);
+    const worst = most?.summary.gone
+      ? ` A start at ${formatScenarioTime(most.atUs)} loses or drops the most.`
+      : '';
+    this.words.textContent = `${capitalise(countLossy(tried, 'start time'))}${worst}`;
   }
 
-  private put(cell: ImpactCell, summary: PlaySummary): void {
+  /** Fills these cells in, and returns those that can run. Null if they are no longer wanted. */
+  private async tryCells(cells: readonly ImpactCell[], attempt: Try): Promise<readonly TriedCell[] | null> {
+    const tried: TriedCell[] = [];
+    for (const cell of cells) {
+      const summary = await attempt(cell);
+      if (summary === 'dropped') return null;
+      this.put(cell, summary);
+      if (summary !== null) tried.push({ ...cell, summary });
+    }
+    return tried;
+  }
+
+  /** `summary` is null if the fault cannot be there. */
+  private put(cell: ImpactCell, summary: PlaySummary | null): void {
     const button = this.place.querySelector<HTMLElement>(`[data-cell="${toCellKey(cell)}"]`);
     if (button === null) return;
-    button.className = `is-${summary.gravity}`;
-    const waits = summary.waitS > 0 ? `${summary.waitS}s` : '';
-    button.textContent = summary.gone > 0 ? String(summary.gone) : waits;
-    button.title = `at ${formatScenarioTime(cell.atUs)} for ${formatScenarioTime(cell.forUs)}: ${summary.words}`;
+    button.className = summary === null ? '' : `is-${summary.gravity}`;
+    button.textContent = summary === null ? '–' : formatCell(summary);
+    button.title = `at ${formatScenarioTime(cell.atUs)} for ${formatScenarioTime(cell.forUs)}: ${summary?.words ?? 'not applicable'}`;
     button.setAttribute('aria-label', button.title);
   }
 
@@ -174,6 +175,27 @@ export class ImpactMap {
       ></button>
     </td>`;
   }
+}
+
+function formatCell({ gone, waitS }: PlaySummary): string {
+  if (gone > 0) return String(gone);
+  return waitS > 0 ? `${waitS}s` : '';
+}
+
+/** `noun` is what differs between the cells. */
+function countLossy(tried: readonly TriedCell[], noun: string): string {
+  const lossy = tried.filter(({ summary }) => summary.gone > 0).length;
+  const count = `${lossy === 0 ? 'none' : lossy} of ${formatCounted(tried.length, `tested ${noun}`)}`;
+  return `${count} ${lossy > 1 ? 'lose or drop' : 'loses or drops'} messages.${describeOtherDamage(tried)}`;
+}
+
+/** A cell that loses nothing can still be red, so a count of losses alone would be a false all-clear. */
+function describeOtherDamage(tried: readonly TriedCell[]): string {
+  const damaged = tried
+    .map(({ summary }) => summary)
+    .filter(({ gone, gravity }) => gone === 0 && gravity !== 'good');
+  const worst = findWorstOutcome(damaged);
+  return worst === undefined ? '' : ` The worst outcome without a loss: ${worst.words}.`;
 }
 
 function toCellKey({ atUs, forUs }: ImpactCell): string {

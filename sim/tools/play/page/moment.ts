@@ -1,7 +1,7 @@
 /** The moment at which the next fault begins: a handle on the time axis, and a slider for the keyboard. */
 import { element } from '../../../../reports/script/dom.ts';
 import { formatCounted } from '../../../text/phrases.ts';
-import { chooseGrid, roundToGrid, formatScenarioTime } from '../text/steps.ts';
+import { chooseGrid, floorToGrid, roundToGrid, formatScenarioTime } from '../text/steps.ts';
 
 /** The number of arrow steps that a Page key moves the handle. */
 const PAGE = 10;
@@ -33,8 +33,7 @@ export class MomentSlider {
   }
 
   private get lastUs(): number {
-    const gridUs = chooseGrid(this.endUs);
-    return Math.floor(this.endUs / gridUs) * gridUs;
+    return floorToGrid(this.endUs, chooseGrid(this.endUs));
   }
 
   /** Shows the handle. `endUs` is the end of the run, and `shown` is the range of it on the axis. */

@@ -9,6 +9,7 @@ type OutcomePartName =
   | 'now'
   | 'was'
   | 'said'
+  | 'notice'
   | 'wrong'
   | 'why'
   | 'metrics'
@@ -18,6 +19,7 @@ type OutcomePartName =
   | 'command';
 type ToolPartName =
   | 'version'
+  | 'cellName'
   | 'picture'
   | 'caption'
   | 'menu'
@@ -45,7 +47,11 @@ export function createParts(root: HTMLElement): PageParts {
         <p class="brand">Watership</p>
         <button type="button" data-part="scenario" title="Choose another scenario"></button>
         <span class="version" data-part="version"></span>
-        <label>Configuration<select data-part="cell"></select></label>
+        <label
+          >Configuration<span class="wrapping-menu"
+            ><select data-part="cell"></select
+            ><span data-part="cellName" aria-hidden="true"></span></span
+        ></label>
         <label title="Another seed changes the timing, and may change the outcome"
           >Seed<input data-part="seed" type="number" step="1"
         /></label>
@@ -65,6 +71,7 @@ export function createParts(root: HTMLElement): PageParts {
             </button>
           </span>
         </div>
+        <p class="notice" data-part="notice" role="status"></p>
         <p class="wrong" data-part="wrong" role="alert" hidden></p>
       </div>
       <p class="unseen" data-part="said" role="status"></p>

@@ -4,7 +4,7 @@ import { element, fill } from '../../../../reports/script/dom.ts';
 import { followLinksInPlace } from '../../../../reports/script/links-in-place.ts';
 import { PlayedCharts } from '../../../../reports/script/played-charts.ts';
 import type { Problem } from '../../../scenario/problem.ts';
-import type { ChaosStep } from '../../adapters/playground/played-run.ts';
+import type { ChaosStep } from '../../adapters/playground/chaos-steps.ts';
 import { compareOutcomes, type PlaySummary } from '../../adapters/playground/summary.ts';
 import { parsePathValue } from '../../adapters/playground/rewrite.ts';
 import type {
@@ -14,7 +14,7 @@ import type {
   NumberedExperiment,
   RunReply,
 } from '../engine/engine.ts';
-import type { PlayAction } from '../state/actions.ts';
+import { describeRefusal, type PlayAction } from '../state/actions.ts';
 import { listSavedFiles } from '../state/saving.ts';
 import { isSameRun, listStateSteps, type PlayState, toExperiment } from '../state/state.ts';
 import { extractFirstSentence } from '../../../output/words/prose.ts';
@@ -104,7 +104,11 @@ export class PlayPage {
   /** `script` is the text of this program, from which the workers are made. */
   constructor(script: string, state: PlayState, scenarios: readonly Choosable[]) {
     document.head.append(element('style', {}, STYLE));
-    const store = new PlayStore(state, (before, isInterim) => this.draw(before, isInterim));
+    const store = new PlayStore(
+      state,
+      (before, isInterim) => this.draw(before, isInterim),
+      (notice) => (this.parts.notice.textContent = notice),
+    );
     const act = (action: PlayAction): void => store.act(action);
     this.store = store;
     this.reserve = new EngineReserve(URL.createObjectURL(new Blob([script], { type: 'text/javascript' })));
@@ -127,14 +131,16 @@ export class PlayPage {
       select: (index) => this.select(this.drawnSteps, index),
       findSelected: () => this.findSelected(),
       act,
+      limit: (action) => store.limit(action),
       drag: (action) => {
         this.holdStill();
         store.drag(action);
       },
       drop: () => {
         store.drop();
-        if (!this.isStale && this.running === null) this.letGo();
+        if (this.isCurrent) this.letGo();
       },
+      isCurrent: () => this.isCurrent,
       reveal: (line) => this.editor.reveal(line),
       passFocus: () => this.parts.fault.focus({ preventScroll: true }),
     });
@@ -294,6 +300,11 @@ export class PlayPage {
       this.parts.was.textContent = `Running: ${Math.floor(us / 1_000_000)} s simulated.`;
   }
 
+  /** True if the outcome on the page is that of the present state. */
+  private get isCurrent(): boolean {
+    return !this.isStale && this.running === null;
+  }
+
   private get isLong(): boolean {
     return this.lastMs > FLUENT_MS;
   }
@@ -354,7 +365,8 @@ export class PlayPage {
     const number = (this.runs += 1);
     const began = performance.now();
     const compilingMs = this.engine.isWarm ? 0 : COMPILING_MS;
-    const experiment = toExperiment(this.store.state);
+    const { state } = this.store;
+    const experiment = toExperiment(state);
     const before = this.before && { number: this.before.number, experiment: this.before.experiment };
     this.beganMs = began;
     const answer = await this.ask({ ask: 'run', number, before, experiment });
@@ -365,7 +377,14 @@ export class PlayPage {
       return;
     }
     if (tookMs > 0) this.lastMs = tookMs;
-    this.problems = answer.kind === 'refused' ? answer.problems : [];
+    const problems = answer.kind === 'refused' ? answer.problems : [];
+    // Only the run shows some errors, such as a queue that the broker refuses to declare.
+    const [first] = problems;
+    const isWithdrawn =
+      first !== undefined &&
+      isSameRun(state, this.store.state) &&
+      this.store.withdraw(describeRefusal(first));
+    this.problems = isWithdrawn ? [] : problems;
     if (answer.kind === 'ran') this.show({ ran: answer, number, experiment });
   }
 

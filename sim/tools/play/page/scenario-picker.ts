@@ -2,7 +2,7 @@
 import { button as buttonThat, element, whenClicked } from '../../../../reports/script/dom.ts';
 import { type Html, html } from '../../../../reports/page/markup.ts';
 import type { PlayExperiment } from '../../adapters/playground/experiment.ts';
-import { readDescription, renderDescription, stripHazardId, toSearchText } from '../text/descriptions.ts';
+import { readTopValue, renderDescription, stripHazardId, toSearchText } from '../text/descriptions.ts';
 import { extractFirstSentence } from '../../../output/words/prose.ts';
 import { arrowsWithin, refill } from './arrows.ts';
 
@@ -94,6 +94,6 @@ function renderOption({ scenario, folder, name, about }: PickerEntry): Html {
 
 function toEntry(scenario: Choosable): PickerEntry {
   const [folder = '', file = ''] = scenario.file.split('/').slice(-2);
-  const about = extractFirstSentence(stripHazardId(readDescription(scenario.text)));
+  const about = extractFirstSentence(stripHazardId(readTopValue(scenario.text, 'description')));
   return { scenario, folder, name: (file === '' ? folder : file).replace(/\.ya?ml$/, ''), about };
 }

@@ -2,12 +2,10 @@
 import { fill, whenClicked } from '../../../../reports/script/dom.ts';
 import { type Html, html } from '../../../../reports/page/markup.ts';
 import type { PlaySummary } from '../../adapters/playground/summary.ts';
-import type { PlayAction } from '../state/actions.ts';
+import type { ChooseAction } from '../state/actions.ts';
 import type { Control } from '../state/controls.ts';
 
 const CHOICES_IN_SIGHT_MAX = 5;
-
-type ChooseAction = Extract<PlayAction, { kind: 'choose' }>;
 
 interface ChoiceButton {
   readonly action: ChooseAction;

@@ -2,8 +2,7 @@
 import { element, fill } from '../../../../reports/script/dom.ts';
 import { isChanged } from '../../adapters/playground/experiment.ts';
 import { listCells } from '../../adapters/playground/plain-scenario.ts';
-import { listConfigurations } from '../state/actions.ts';
-import { buildControls } from '../state/controls.ts';
+import { listConfigurations, listControls } from '../state/actions.ts';
 import { chooseFileName, formatCommand } from '../state/saving.ts';
 import { isSameRun, isUntouched, loadState, type PlayState, toExperiment } from '../state/state.ts';
 import { describeCells } from '../text/descriptions.ts';
@@ -56,7 +55,7 @@ export class StateControls {
     this.showConfigurations(state);
     document.title = `${chooseFileName(state)}, Watership`;
     if (scenario === null) return;
-    this.settings.show(buildControls(scenario));
+    this.settings.show(listControls(state));
     fill(
       this.parts.command,
       'Save the scenario, then rerun it from the same folder: ',
@@ -68,7 +67,7 @@ export class StateControls {
   }
 
   private showConfigurations(state: PlayState): void {
-    const { cell } = this.parts;
+    const { cell, cellName } = this.parts;
     const labels = describeCells(listConfigurations(state));
     const isTyped = listCells(state.text).length > 0;
     // After an edit, the label of a cell may no longer be true.
@@ -80,6 +79,8 @@ export class StateControls {
       ...labels.map((label, nth) => element('option', { value: nth }, label)),
     );
     cell.value = isEdited ? '' : String(isTyped ? 0 : state.cell);
+    // A menu cannot wrap its text, so it lies unseen over this copy.
+    cellName.textContent = cell.selectedOptions[0]?.text ?? '';
   }
 
   private press(event: KeyboardEvent): void {

@@ -1,5 +1,12 @@
 /** Holds the state of the page with its history. Every action applies to the latest state. */
-import { applyAction, type PlayAction } from '../state/actions.ts';
+import {
+  applyAction,
+  type DragAction,
+  isControlAction,
+  limitDrag,
+  type PlayAction,
+  previewDrag,
+} from '../state/actions.ts';
 import { beginHistory, type PlayHistory, recordState, redoStep, undoStep } from '../state/history.ts';
 import { isSameRun, type PlayState } from '../state/state.ts';
 import { PlayAddress } from './address.ts';
@@ -10,14 +17,20 @@ const TYPING_MS = 500;
 export class PlayStore {
   readonly address = new PlayAddress();
   private history: PlayHistory;
-  /** The history from before the present drag. */
-  private undragged: PlayHistory | null = null;
+  /** The history from before the present drag, and all that the drag has changed so far. */
+  private dragged: { readonly from: PlayHistory; readonly action: DragAction | null } | null = null;
+  /** The history from before the last change, if a control has made that. */
+  private beforeControl: PlayHistory | null = null;
   private typedMs = Number.NEGATIVE_INFINITY;
 
-  /** `onChange` gets the state before the change. `isInterim`: the change comes from typing or dragging. */
+  /**
+   * `onChange` gets the state before the change. `isInterim`: the change comes from typing or dragging. `onNotice` gets
+   * what the reader should know about the last action, or an empty text.
+   */
   constructor(
     state: PlayState,
     private readonly onChange: (before: PlayState, isInterim: boolean) => void,
+    private readonly onNotice: (notice: string) => void,
   ) {
     this.history = beginHistory(state);
   }
@@ -35,29 +48,54 @@ export class PlayStore {
   }
 
   act(action: PlayAction): void {
-    const before = this.state;
-    const state = applyAction(before, action);
-    if (state === null) return;
+    const { history, state: before } = this;
+    const { state, notice } = applyAction(before, action);
     const isTyped = action.kind === 'type';
     const continuesStep = isTyped && performance.now() - this.typedMs < TYPING_MS;
-    this.change(recordState(this.history, state, continuesStep), isTyped);
+    if (state !== before) {
+      this.change(recordState(history, state, continuesStep), isTyped);
+      this.address.keep(state, action.kind === 'zoom' || !(continuesStep || isSameRun(before, state)));
+    }
     if (isTyped) this.typedMs = performance.now();
-    this.address.keep(state, action.kind === 'zoom' || !(continuesStep || isSameRun(before, state)));
+    if (isControlAction(action) && !isSameRun(before, state)) this.beforeControl = history;
+    if (notice !== undefined) this.onNotice(notice);
+  }
+
+  /** Takes back the last change if a control has made it, because its run was refused. False if none has. */
+  withdraw(notice: string): boolean {
+    if (this.beforeControl === null) return false;
+    this.change(this.beforeControl, false);
+    this.address.keep(this.state, false);
+    this.onNotice(notice);
+    return true;
+  }
+
+  /** The time that this action can reach, from the state before the present drag. */
+  limit(action: DragAction): number {
+    return limitDrag((this.dragged?.from ?? this.history).present, action);
   }
 
   /** Applies all that a drag has changed so far to the state from before the drag, so that it is one step. */
-  drag(action: PlayAction | null): void {
-    const undragged = (this.undragged ??= this.history);
-    const state = action === null ? undragged.present : applyAction(undragged.present, action);
-    if (state !== null && !isSameRun(state, this.state)) this.change(recordState(undragged, state), true);
+  drag(action: DragAction | null): void {
+    const from = this.dragged?.from ?? this.history;
+    this.dragged = { from, action };
+    const state = action === null ? from.present : previewDrag(from.present, action);
+    if (!isSameRun(state, this.state)) this.change(recordState(from, state), true);
   }
 
+  /** Checks the change of the drag, as that of any other control. */
   drop(): void {
-    const { undragged, state } = this;
-    this.undragged = null;
-    if (undragged === null || isSameRun(undragged.present, state)) return;
-    this.onChange(state, false);
-    this.address.keep(state, true);
+    const { dragged } = this;
+    this.dragged = null;
+    if (!dragged?.action) return;
+    const { from, action } = dragged;
+    const { state, notice } = applyAction(from.present, action);
+    this.change(recordState(from, state), false);
+    if (!isSameRun(from.present, state)) {
+      this.beforeControl = from;
+      this.address.keep(state, true);
+    }
+    if (notice !== undefined) this.onNotice(notice);
   }
 
   undo(): void {
@@ -83,6 +121,10 @@ export class PlayStore {
     const before = this.state;
     this.history = history;
     this.typedMs = Number.NEGATIVE_INFINITY;
+    if (!isSameRun(before, this.state)) {
+      this.beforeControl = null;
+      this.onNotice('');
+    }
     this.onChange(before, isInterim);
   }
 }

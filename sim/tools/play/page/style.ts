@@ -1,7 +1,9 @@
 /** The style sheets of the playground, beside that of reports. */
 const CONTROLS = `
 .lab .bar{display:flex;flex-wrap:wrap;gap:.4rem .8rem;align-items:center;padding:12px 0 8px;border-bottom:1px solid var(--hairline);font-size:.86rem}
-.lab .bar label{display:flex;gap:.4em;align-items:center;min-width:0}.lab .bar input[type=number]{width:5.5rem}.lab .bar select{min-width:0;max-width:20rem}
+.lab .bar label{display:flex;gap:.4em;align-items:center;min-width:0}.lab .bar input[type=number]{width:5.5rem}
+.wrapping-menu{position:relative;min-width:0;padding:.2rem 1.6rem .2rem .6rem;line-height:1.3;overflow-wrap:anywhere;background:var(--surface);border:1px solid var(--muted);border-radius:4px}.wrapping-menu::after{content:"▾";position:absolute;top:.2rem;right:.6rem;color:var(--muted)}
+.wrapping-menu select{position:absolute;z-index:1;inset:0;width:100%;height:100%;opacity:0}.wrapping-menu:focus-within{outline:2px solid var(--accent)}
 .lab .bar [aria-haspopup]{font-weight:650;max-width:min(100%,24rem)}.lab .bar [aria-haspopup]::after{content:" ▾";color:var(--muted)}.lab .version{color:var(--muted);margin-right:auto}
 .picker{width:min(46rem,calc(100vw - 1.5rem));height:min(40rem,calc(100dvh - 3rem));padding:.9rem 1rem;color:var(--ink);background:var(--surface);border:1px solid var(--muted);border-radius:8px;overflow:hidden}.picker[open]{display:flex;flex-direction:column}.picker::backdrop{background:#0006}
 .picker .search{display:flex;gap:.6rem}.picker input{flex:1;padding:.4rem .7rem}.picker .cut{margin:.4rem 0}.picker [role=group]{overflow-y:auto;min-height:0}
@@ -17,6 +19,7 @@ const CONTROLS = `
 .hold,.hold-end{position:absolute;padding:0;border:0;background:transparent;touch-action:none;border-radius:3px}
 .hold{cursor:grab;min-width:12px}.hold:active{cursor:grabbing}.hold-moment{margin-left:-5px;width:14px!important}.hold-moment::before{content:"";position:absolute;inset:0 3px;border:2px solid var(--fault);border-radius:3px;background:var(--surface)}
 .hold:hover,.hold[aria-pressed=true]{background:color-mix(in srgb,var(--fault) 22%,transparent);outline:2px solid var(--accent)}
+.hold[data-moved]::after{content:attr(data-moved);position:absolute;left:0;top:100%;margin-top:3px;padding:0 .4em;font-size:.72rem;line-height:16px;white-space:nowrap;color:var(--page);background:var(--accent);border-radius:3px}
 .hold-outage{background:color-mix(in srgb,var(--fault) 14%,transparent)}
 .hold-end{width:12px;margin-left:-6px;cursor:ew-resize}.hold-end::before{content:"";position:absolute;inset:1px 4px;background:var(--fault);border-radius:2px}.hold-end:hover::before{inset:0 2px}
 .next{position:absolute;z-index:101;top:-18px;bottom:0;width:0;color:var(--muted)}.next::before{content:"";position:absolute;top:18px;bottom:0;border-left:1px solid;pointer-events:none}
@@ -43,12 +46,12 @@ export const LAYOUT_STYLE = `
 .lab .now[style]{overflow:hidden}
 .lab .about{font-size:.86rem;color:var(--muted);padding:.4rem 0 0}.lab .about p{max-width:100ch;margin:.2rem 0 0}
 .lab .now{position:sticky;top:0;z-index:4;background:var(--page);padding:10px 0 6px;border-bottom:1px solid var(--hairline);margin-bottom:.7rem}
-.lab .now .severity{float:left;margin:2px 10px 0 0}.lab .now h1{display:block;font-size:clamp(18px,1.7vw,24px);line-height:1.2;letter-spacing:-.01em;margin:0;text-wrap:balance}.lab .changes{display:flex;flex-wrap:wrap;gap:.2rem 1rem;align-items:baseline;justify-content:space-between;margin:.25rem 0 0}.lab .changes>span{display:flex;gap:.4rem;white-space:nowrap}
+.lab .now .severity{float:left;margin:2px 10px 0 0}.lab .now h1{display:block;font-size:clamp(18px,1.7vw,24px);line-height:1.2;letter-spacing:-.01em;margin:0;text-wrap:balance}.lab .changes{display:flex;gap:.2rem 1rem;align-items:baseline;justify-content:space-between;margin:.25rem 0 0}.lab .changes>span{display:flex;flex:none;gap:.4rem;white-space:nowrap}
 .lab .now .was{margin:0;font-size:.86rem;color:var(--muted);min-height:1.4em}
 .lab.outdated :is(.now header,.about,.say,.also,.cluster,.tiles,.story,#rules,.share),.lab [inert]{filter:grayscale(1);opacity:.5}
 .lab .now .was b{color:var(--ink)}
 .lab.running .now .sentence,.lab.running .replay{opacity:.6}
-.lab .wrong{border-left:3px solid var(--unsure);padding:.2rem .8rem;margin:.4rem 0;white-space:pre-wrap;overflow-wrap:anywhere;max-height:30vh;overflow-y:auto;font-size:.93rem}
+.lab .notice:empty{padding:0;margin:0}.lab .wrong,.lab .notice{border-left:3px solid var(--unsure);padding:.2rem .8rem;margin:.4rem 0;white-space:pre-wrap;overflow-wrap:anywhere;max-height:30vh;overflow-y:auto;font-size:.93rem}
 details.expected{display:block}.lab details.expected ul{margin:.2rem 0 .4rem;padding-left:1.4rem;font-size:.86rem}
 .lab .choices-tried button{margin-left:.6em;padding:0 .5em;font-size:13px}.lab .say>.topic:first-child{margin-top:0}.lab .say .choices-tried{margin-top:12px}.lab figure{margin:0;min-width:0}.lab .reasons{min-width:0}.lab .also .fold:first-of-type{border-top:0}.lab .also .expected{display:block;font-size:14px;margin:8px 0 0}.lab .cluster{position:relative;min-width:0}.lab .more{margin:0}.lab .trying{font-size:15px;margin:12px 0 0;color:var(--muted)}.lab .moment-panel.is-empty{margin-top:.3rem}.lab .fold{font-size:15px}.lab .fold>summary{padding:6px 0}.lab .fold>summary small{font-size:14px}
 main.lab{max-width:1680px}.bench{display:grid;grid-template-columns:minmax(0,1fr) 380px;gap:0 1.2rem;align-items:start}.lab .reasons{margin-bottom:1rem}
@@ -62,7 +65,7 @@ main.lab{max-width:1680px}.bench{display:grid;grid-template-columns:minmax(0,1fr
 .row-before{opacity:.55}.row-before .lane{font-size:.72rem}.row-before .lane::before{content:"before: "}
 .lab #story h2,.lab #story .mermaid{display:none}
 @media screen and (max-width:999px){.bench{display:flex;flex-direction:column;align-items:stretch}.stage,.beside{display:contents}.lab .cluster{order:-2;max-width:520px;margin-bottom:.8rem}.lab .when{order:-1}.lab .turn{order:-1}}
-@media screen and (max-width:640px){.lab .now{padding:6px 0 4px}.lab .now h1{font-size:1.05rem;line-height:1.3;gap:.2rem .5rem}.lab .now .severity{margin:0 8px 0 0;padding:0 6px;font-size:12px}.lab .changes button{padding:.1rem .45rem}}
+@media screen and (max-width:640px){.lab .now{padding:6px 0 4px}.lab .now h1{font-size:1.05rem;line-height:1.3;gap:.2rem .5rem}.lab .now .severity{margin:0 8px 0 0;padding:0 6px;font-size:12px}.lab .changes{flex-direction:column-reverse}.lab .changes button{padding:.1rem .45rem}.lab.outdated .now header{display:none}.lab .wrong,.lab .notice{max-height:6em;font-size:.86rem;line-height:1.3;margin:.2rem 0}}
 `;
 
 export const STYLE = CONTROLS + LAYOUT_STYLE;

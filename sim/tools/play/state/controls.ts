@@ -3,17 +3,27 @@ import { formatTime } from '../../../scenario/units.ts';
 import { hasProtocolKey } from '../../../scenario/protocol-keys.ts';
 import { isFinalConsumer, isPublisher } from '../../../scenario/workload-roles.ts';
 import { isMqtt } from '../../../world/records/protocols.ts';
-import type { Scenario } from '../../../scenario/model.ts';
+import type { Queue, Scenario } from '../../../scenario/model.ts';
 import { findRelease } from '../../../scenario/series.ts';
 import { getVersion, versions } from '../../../catalog/versions/versions.ts';
 import { isOldRelease } from '../../../catalog/versions/old-releases/releases.ts';
 import { lacks, QUORUM_QUEUES } from '../../../catalog/versions/old-releases/additions.ts';
+import { toWrittenForm } from '../../../fixes/edits/sites.ts';
+import { readQueueType } from '../../../scenario/checks/arguments.ts';
+import { DEFAULT_VHOST } from '../../../world/records/resource-name.ts';
+import { findPolicy } from '../../../scenario/queries/queue-policy.ts';
+import { UNSET } from '../../../scenario/settings/setting.ts';
+import { readPath } from '../../../scenario/text/data-paths.ts';
+import { readField, toList } from '../../../scenario/text/document.ts';
+import { list } from '../../../text/phrases.ts';
 import type { PathValue } from '../../adapters/playground/rewrite.ts';
 
 export interface Choice {
   readonly label: string;
   readonly set: readonly PathValue[];
   readonly isPresent: boolean;
+  /** What else the choice changes, as a sentence. */
+  readonly notice?: string;
 }
 
 export interface Control {
@@ -23,10 +33,11 @@ export interface Control {
   readonly choices: readonly Choice[];
 }
 
-type MakeControl = (scenario: Scenario) => Control | null;
+/** The values of the `unedited` scenario keep their buttons, so that the reader can return to them. */
+type MakeControl = (scenario: Scenario, unedited: Scenario) => Control | null;
 
 /** Changes the nodes without a version of their own, or all nodes if each has one. */
-const buildVersionControl: MakeControl = (scenario) => {
+const buildVersionControl: MakeControl = (scenario, unedited) => {
   const { nodes, chaos } = scenario;
   const own = nodes.filter((node) => node.rabbitmq !== undefined);
   const others = nodes.filter((node) => node.rabbitmq === undefined).map((node) => node.name);
@@ -37,7 +48,11 @@ const buildVersionControl: MakeControl = (scenario) => {
   const present = (others.length > 0 ? [{}] : own)
     .map((node) => findRelease(scenario, node))
     .map((release) => (isOldRelease(release) ? release : getVersion(release).name));
-  const releases = new Set([...present.filter(isOldRelease), ...versions.map(({ name }) => name)]);
+  const original = unedited.nodes.map((node) => findRelease(unedited, node));
+  const releases = new Set([
+    ...[...original, ...present].filter(isOldRelease),
+    ...versions.map(({ name }) => name),
+  ]);
   return {
     name: 'RabbitMQ',
     words: `the version of ${who}${isUpgraded ? ' before the upgrade' : ''}${rest.length > 0 ? `; ${rest.join(', ')}` : ''}`,
@@ -67,32 +82,35 @@ const buildPartitionHandlingControl: MakeControl = ({ nodes, partitionHandling: 
 
 const TICKTIMES_US = [5_000_000, 15_000_000, 60_000_000];
 
-const buildNetTicktimeControl: MakeControl = ({ nodes, netTicktimeUs }) =>
+const buildNetTicktimeControl: MakeControl = ({ nodes, netTicktimeUs }, unedited) =>
   nodes.length < 2
     ? null
     : {
         name: 'net_ticktime',
         words: 'how long it takes to detect an unresponsive node',
-        choices: includeCurrent(TICKTIMES_US, netTicktimeUs).map((us) => ({
+        choices: sortDistinct([...TICKTIMES_US, netTicktimeUs, unedited.netTicktimeUs]).map((us) => ({
           label: us === 60_000_000 ? '60s' : formatTime(us),
           set: [['net_ticktime', us === 60_000_000 ? '60s' : formatTime(us)]],
           isPresent: us === netTicktimeUs,
         })),
       };
 
-const buildQueueTypeControl: MakeControl = ({ rabbitmq, topology: { queues } }) => {
-  if (queues.length === 0 || lacks(rabbitmq, QUORUM_QUEUES)) return null;
-  const readQueueType = (queue: (typeof queues)[number]): string =>
-    typeof queue.arguments['x-queue-type'] === 'string' ? queue.arguments['x-queue-type'] : 'classic';
+const buildQueueTypeControl: MakeControl = (scenario) => {
+  const { queues } = scenario.topology;
+  if (queues.length === 0 || lacks(scenario.rabbitmq, QUORUM_QUEUES)) return null;
+  const setWhere = (
+    matches: (queue: Queue) => boolean,
+    key: string,
+    value: PathValue[1],
+  ): readonly PathValue[] =>
+    listRowPaths(scenario, 'queues', queues.filter(matches)).map((path) => [`${path}.${key}`, value]);
   const choice = (type: string): Choice => ({
     label: type,
-    set: queues.flatMap((queue): PathValue[] => [
-      ...(readQueueType(queue) === type
-        ? []
-        : [[`queues.${queue.name}.arguments.x-queue-type`, type] as const]),
-      ...(type === 'quorum' && !queue.durable ? [[`queues.${queue.name}.durable`, true] as const] : []),
-    ]),
-    isPresent: queues.every((queue) => readQueueType(queue) === type),
+    set: [
+      ...setWhere((queue) => readQueueType(queue.arguments) !== type, 'arguments.x-queue-type', type),
+      ...setWhere(({ durable }) => type === 'quorum' && !durable, 'durable', true),
+    ],
+    isPresent: queues.every((queue) => readQueueType(queue.arguments) === type),
   });
   return {
     name: 'queues',
@@ -121,10 +139,41 @@ const buildSessionTypeControl: MakeControl = ({ workloads }) => {
   };
 };
 
-const buildMirrorsControl: MakeControl = ({ nodes, rabbitmq, topology: { queues, policies } }) => {
-  const isClassic = queues.some((queue) => (queue.arguments['x-queue-type'] ?? 'classic') === 'classic');
+const MIRRORED = { 'ha-mode': 'all', 'ha-sync-mode': 'automatic' };
+
+/** Only one policy applies to a queue, so a queue that has one is mirrored by that. The others get a new one. */
+function mirrorQueues(scenario: Scenario, queues: readonly Queue[]): readonly PathValue[] {
+  const applied = queues.map((queue) => findPolicy(scenario, queue));
+  const extended = listRowPaths(
+    scenario,
+    'policies',
+    applied.filter((policy) => policy !== undefined),
+  ).flatMap((path) =>
+    Object.entries(MIRRORED).map(([key, value]): PathValue => [`${path}.definition.${key}`, value]),
+  );
+  const vhosts = new Set(queues.filter((_, nth) => applied[nth] === undefined).map(({ vhost }) => vhost));
+  // The new policy must not take a queue from another one.
+  const priority = Math.min(1, ...scenario.topology.policies.map((policy) => policy.priority)) - 1;
+  const added = [...vhosts].map((vhost): PathValue => [
+    'policies.+',
+    {
+      name: 'mirrors',
+      ...(vhost !== DEFAULT_VHOST && { vhost }),
+      pattern: '.*',
+      'apply-to': 'queues',
+      ...(priority !== 0 && { priority }),
+      definition: MIRRORED,
+    },
+  ]);
+  return [...extended, ...added];
+}
+
+const buildMirrorsControl: MakeControl = (scenario) => {
+  const { nodes, rabbitmq } = scenario;
+  const { queues, policies } = scenario.topology;
+  const classic = queues.filter((queue) => readQueueType(queue.arguments) === 'classic');
   const canMirror = nodes.some((node) => getVersion(node.rabbitmq ?? rabbitmq).mirrorsQueues);
-  if (!canMirror || nodes.length < 2 || !isClassic) return null;
+  if (!canMirror || nodes.length < 2 || classic.length === 0) return null;
   const mirroring = policies.filter(({ definition }) => definition['ha-mode'] !== undefined);
   if (mirroring.length === 0)
     return {
@@ -132,75 +181,88 @@ const buildMirrorsControl: MakeControl = ({ nodes, rabbitmq, topology: { queues,
       words: 'replicas of classic queues on other nodes',
       choices: [
         { label: 'none', set: [], isPresent: true },
-        {
-          label: 'on all nodes',
-          set: [
-            [
-              'policies.+',
-              {
-                name: 'mirrors',
-                pattern: '.*',
-                'apply-to': 'queues',
-                definition: { 'ha-mode': 'all', 'ha-sync-mode': 'automatic' },
-              },
-            ],
-          ],
-          isPresent: false,
-        },
+        { label: 'on all nodes', set: mirrorQueues(scenario, classic), isPresent: false },
       ],
     };
-  const isAutomatic = mirroring.every(({ definition }) => definition['ha-sync-mode'] === 'automatic');
   return {
     name: 'ha-sync-mode',
     words: 'whether a new mirror copies the existing backlog',
     choices: ['automatic', 'manual'].map((mode) => ({
       label: mode,
-      set: mirroring.map(({ name }) => [`policies.${name}.definition.ha-sync-mode`, mode] as const),
-      isPresent: isAutomatic === (mode === 'automatic'),
+      set: listRowPaths(scenario, 'policies', mirroring).map(
+        (path) => [`${path}.definition.ha-sync-mode`, mode] as const,
+      ),
+      isPresent: mirroring.every(({ definition }) => (definition['ha-sync-mode'] ?? 'manual') === mode),
     })),
   };
 };
 
-const buildConfirmsControl: MakeControl = ({ workloads }) => {
-  const publishers = workloads
+const CONFIRM_MODES = [
+  { label: 'none', confirms: false, republish: false },
+  { label: 'wait for confirms', confirms: true, republish: false },
+  { label: 'wait and republish', confirms: true, republish: true },
+];
+
+/** The keys of a publisher that are invalid without confirms. */
+const NEED_CONFIRMS = ['republish_nacked', 'confirm_timeout', 'max_in_flight', 'watchdog'];
+
+const buildConfirmsControl: MakeControl = (scenario) => {
+  const publishers = scenario.workloads
     .filter(isPublisher)
     .filter(({ protocol }) => hasProtocolKey(protocol?.name, 'publish', 'confirms'));
   if (publishers.length === 0) return null;
-  const steps = [
-    { label: 'none', confirms: false, republish: false },
-    { label: 'wait for confirms', confirms: true, republish: false },
-    { label: 'wait and republish', confirms: true, republish: true },
-  ];
+  const rows = toList(toWrittenForm(scenario)['workloads']);
+  const choice = ({ label, confirms, republish }: (typeof CONFIRM_MODES)[number]): Choice => {
+    const removed = publishers.flatMap(({ name, buffer }) => {
+      const row = rows.find((each) => readField(each, 'name') === name);
+      const needless = NEED_CONFIRMS.filter(
+        (key) => !confirms && readPath(row, ['publish', key]) !== undefined,
+      );
+      // An outbox republishes each message until it is confirmed.
+      const keys = buffer === 'outbox' && !republish ? ['buffer', ...needless] : needless;
+      return keys.map((key) => ({ name, key }));
+    });
+    const keys = new Set(removed.map(({ key }) => (key === 'buffer' ? 'the outbox' : key)));
+    return {
+      label,
+      set: [
+        ...removed.map(({ name, key }): PathValue => [`workloads.${name}.publish.${key}`, UNSET]),
+        ...publishers.flatMap(({ name, confirms: has, republishUnconfirmed }): PathValue[] => [
+          ...(has === confirms ? [] : [[`workloads.${name}.publish.confirms`, confirms] as const]),
+          ...(republishUnconfirmed === republish
+            ? []
+            : [[`workloads.${name}.publish.republish_unconfirmed`, republish] as const]),
+        ]),
+      ],
+      isPresent: publishers.every(
+        (each) => each.confirms === confirms && each.republishUnconfirmed === republish,
+      ),
+      ...(keys.size > 0 && {
+        notice: `This choice also removed ${list([...keys])}, which cannot work with it.`,
+      }),
+    };
+  };
   return {
     name: 'confirms',
     words: 'whether publishers use publisher confirms',
-    choices: steps.map((step) => ({
-      label: step.label,
-      set: publishers.flatMap(({ name, confirms: has, republishUnconfirmed }): PathValue[] => [
-        ...(has === step.confirms ? [] : [[`workloads.${name}.publish.confirms`, step.confirms] as const]),
-        ...(republishUnconfirmed === step.republish
-          ? []
-          : [[`workloads.${name}.publish.republish_unconfirmed`, step.republish] as const]),
-      ]),
-      isPresent: publishers.every(
-        (each) => each.confirms === step.confirms && each.republishUnconfirmed === step.republish,
-      ),
-    })),
+    choices: CONFIRM_MODES.map(choice),
   };
 };
 
 const PREFETCHES = [1, 10, 100];
 
-const buildPrefetchControl: MakeControl = ({ workloads }) => {
+const buildPrefetchControl: MakeControl = ({ workloads }, unedited) => {
   const consumers = workloads
     .filter(isFinalConsumer)
     .filter(({ protocol }) => hasProtocolKey(protocol?.name, 'consume', 'prefetch'));
   const [first] = consumers;
   if (first === undefined) return null;
+  const original =
+    unedited.workloads.filter(isFinalConsumer).find(({ name }) => name === first.name) ?? first;
   return {
     name: 'prefetch',
     words: 'the limit on unacknowledged messages per consumer',
-    choices: includeCurrent(PREFETCHES, first.prefetch).map((count) => ({
+    choices: sortDistinct([...PREFETCHES, first.prefetch, original.prefetch]).map((count) => ({
       label: count === 0 ? 'no limit' : String(count),
       set: consumers.map(({ name }) => [`workloads.${name}.consume.prefetch`, count] as const),
       isPresent: consumers.every((each) => each.prefetch === count),
@@ -208,14 +270,32 @@ const buildPrefetchControl: MakeControl = ({ workloads }) => {
   };
 };
 
-function includeCurrent(values: readonly number[], present: number): readonly number[] {
-  return [...new Set([...values, present])].toSorted((a, b) => a - b);
+function sortDistinct(values: readonly number[]): readonly number[] {
+  return [...new Set(values)].toSorted((a, b) => a - b);
+}
+
+/**
+ * The paths of the rows that declare these queues or policies. They have numbers, because several virtual hosts or
+ * clusters may use one name.
+ */
+function listRowPaths(
+  scenario: Scenario,
+  section: 'queues' | 'policies',
+  objects: readonly { readonly name: string; readonly vhost: string }[],
+): readonly string[] {
+  const wanted = new Set(objects.map(({ vhost, name }) => JSON.stringify([vhost, name])));
+  return toList(toWrittenForm(scenario)[section]).flatMap((row, index) => {
+    const key = JSON.stringify(
+      [readField(row, 'vhost') ?? DEFAULT_VHOST, readField(row, 'name')].map(String),
+    );
+    return wanted.has(key) ? `${section}.${index}` : [];
+  });
 }
 
 /** A control that would change more values than this is omitted; the editor can still change them. */
 const SETTINGS_MAX = 24;
 
-export function buildControls(scenario: Scenario): readonly Control[] {
+export function buildControls(scenario: Scenario, unedited = scenario): readonly Control[] {
   return [
     buildVersionControl,
     buildPartitionHandlingControl,
@@ -226,7 +306,7 @@ export function buildControls(scenario: Scenario): readonly Control[] {
     buildConfirmsControl,
     buildPrefetchControl,
   ]
-    .map((make) => make(scenario))
+    .map((make) => make(scenario, unedited))
     .filter((control) => control !== null)
     .filter(({ choices }) => choices.every(({ set }) => set.length <= SETTINGS_MAX));
 }

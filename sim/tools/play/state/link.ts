@@ -25,6 +25,7 @@ const stateSchema: z.ZodType<PlayState> = z.object({
   cell: indexSchema,
   written: z.string(),
   text: z.string(),
+  wasExpectValid: z.boolean().optional(),
   seed: seedSchema,
   selected: indexSchema.nullable(),
   zoom: z.string().nullable(),

@@ -1,5 +1,7 @@
 /** The files that a state is saved as, and the command that runs them from the folder of the downloads. */
 import { formatReplayCommand } from '../../../engine/replay.ts';
+import { mayBeRedacted } from '../../../scenario/redaction/scenario-text.ts';
+import { readTopValue } from '../text/descriptions.ts';
 import { loadState, type PlayState } from './state.ts';
 
 export interface SavedFile {
@@ -7,15 +9,9 @@ export interface SavedFile {
   readonly text: string;
 }
 
-/**
- * The scenario with this `text`, and then the files that it imports. A download cannot make a folder, so a file from
- * another folder gets its path as its name, in the scenario too.
- */
+/** The scenario with this `text`, and then the files that it imports, which it names as they are saved. */
 export function listSavedFiles(state: PlayState, text: string): readonly SavedFile[] {
-  const imports = Object.entries(state.origin.files ?? {}).flatMap(([path, content]) => {
-    const mention = new RegExp(`(?<=[\\s"'])${path.replaceAll(/[^\w/]/g, '\\$&')}(?=[\\s"',}]|$)`, 'g');
-    return text.search(mention) === -1 ? [] : { name: toFileName(path), text: content, mention };
-  });
+  const imports = listImports(state, text);
   const scenario = imports.reduce((renamed, { name, mention }) => renamed.replaceAll(mention, name), text);
   return [
     { name: chooseFileName(state), text: scenario },
@@ -23,23 +19,49 @@ export function listSavedFiles(state: PlayState, text: string): readonly SavedFi
   ];
 }
 
-/** A changed scenario gets another name than its file: its own `name`, or the old one with a mark. */
-export function chooseFileName({ origin, text }: PlayState): string {
+/**
+ * A page has only those values of an imported file that the model reads, so its copy never gets the file's name. A
+ * download cannot make a folder, so the folder becomes part of the name.
+ */
+function listImports(
+  { origin }: PlayState,
+  text: string,
+): readonly (SavedFile & { readonly mention: RegExp })[] {
+  return Object.entries(origin.files ?? {}).flatMap(([path, content]) => {
+    const mention = new RegExp(`(?<=[\\s"'])${path.replaceAll(/[^\w/]/g, '\\$&')}(?=[\\s"',}]|$)`, 'g');
+    const name = toFileName(path).replace(/(\.\w+)?$/, '-redacted$1');
+    return text.search(mention) === -1 ? [] : { name, text: content, mention };
+  });
+}
+
+/**
+ * Only an exact copy gets the name of the scenario's file, since it may be saved over that. A changed scenario gets its
+ * own `name`, or the old one with a mark. So does one whose passwords were replaced.
+ */
+export function chooseFileName(state: PlayState): string {
+  const { origin, text } = state;
   const old = toFileName((origin.file.split(/[/\\]/).at(-1) ?? '').replace(/\.ya?ml$/, '')) || 'scenario';
-  if (origin.isAsStored && text === origin.text) return `${old}.yaml`;
+  if (origin.isAsStored && text === origin.text)
+    return mayBeRedacted(text) || listImports(state, text).length > 0
+      ? `${old}-redacted.yaml`
+      : `${old}.yaml`;
   const name = readName(text);
-  const isRenamed = name !== '' && name !== readName(origin.text) && name !== old;
+  // Some file systems ignore the case.
+  const isRenamed = name !== '' && name !== readName(origin.text) && name.toLowerCase() !== old.toLowerCase();
   return `${isRenamed ? name : `${old}-changed`}.yaml`;
 }
 
 function readName(text: string): string {
-  const [, name = ''] = /^name:[ \t]*["']?([^"'#\n]*)/m.exec(text) ?? [];
-  return toFileName(name.trim()).slice(0, 60);
+  return toFileName(
+    readTopValue(text, 'name')
+      .trim()
+      .replaceAll(/['’]/g, ''),
+  ).slice(0, 60);
 }
 
 /** Replaces the characters that a browser would replace in its own way. */
 function toFileName(text: string): string {
-  return text.replaceAll(/[^\p{L}\p{N}._-]+/gu, '-').replace(/^[.-]+/, '');
+  return text.replaceAll(/[^\p{L}\p{M}\p{N}._-]+/gu, '-').replace(/^[.-]+/, '');
 }
 
 /** Null if the text has errors. */

@@ -4,13 +4,10 @@
  */
 import type { Override } from '../../../scenario/settings/overrides.ts';
 import { applyOverrides, findCellIndex, writeCell } from '../../adapters/playground/plain-scenario.ts';
-import { type ChaosStep, listSteps } from '../../adapters/playground/played-run.ts';
-import {
-  loadChosenCell,
-  type PlayExperiment,
-  type PlaySource,
-} from '../../adapters/playground/experiment.ts';
-import { tryIfValid } from '../../../fixes/edits/change.ts';
+import { type ChaosStep, listSteps } from '../../adapters/playground/chaos-steps.ts';
+import { loadEdited } from '../../adapters/playground/load-edited.ts';
+import type { PlayExperiment, PlaySource } from '../../adapters/playground/experiment.ts';
+import { type Problem, ScenarioError } from '../../../scenario/problem.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 
 /** The scenario as it was opened, with its matrix. "Start over" returns to it. */
@@ -29,6 +26,8 @@ export interface PlayState {
   readonly written: string;
   /** The text in the editor. */
   readonly text: string;
+  /** See `PlayExperiment`. */
+  readonly wasExpectValid?: boolean;
   /** Null: the scenario's own seed. */
   readonly seed: number | null;
   /** The index of the selected step of `chaos` in `text`. */
@@ -60,9 +59,9 @@ export function openOrigin(origin: PlayOrigin): PlayState {
 }
 
 /** What the engine runs. */
-export function toExperiment({ origin, written, text, seed }: PlayState): PlayExperiment {
+export function toExperiment({ origin, written, text, wasExpectValid, seed }: PlayState): PlayExperiment {
   const { file, files, allowUnmodelled } = origin;
-  return { file, text, written, seed, files, allowUnmodelled };
+  return { file, text, written, wasExpectValid, seed, files, allowUnmodelled };
 }
 
 /** True if both states run the same, whatever they have selected or zoomed to. */
@@ -74,15 +73,49 @@ export function isUntouched({ origin, cell, written, text, seed }: PlayState): b
   return cell === origin.cell && text === written && seed === origin.seed;
 }
 
-/** An action and the drawing after it read the same text, so the last scenario is kept. */
-let loaded: (Pick<PlayState, 'origin' | 'text'> & { readonly scenario: Scenario | null }) | null = null;
+interface LoadedText extends Pick<PlayState, 'origin' | 'written' | 'text' | 'wasExpectValid'> {
+  readonly scenario: Scenario | null;
+  readonly problems: readonly Problem[];
+}
+
+/** An action and the drawing after it read three texts again and again: the old, the new and the unedited one. */
+const LOADED_MAX = 3;
+let loaded: readonly LoadedText[] = [];
+
+function loadText(state: PlayState): LoadedText {
+  const { origin, written, text, wasExpectValid } = state;
+  const found = loaded.find(
+    (each) =>
+      each.origin === origin &&
+      each.text === text &&
+      each.written === written &&
+      each.wasExpectValid === wasExpectValid,
+  ) ?? { origin, written, text, wasExpectValid, ...tryLoad(toExperiment(state)) };
+  loaded = [found, ...loaded.filter((each) => each !== found)].slice(0, LOADED_MAX);
+  return found;
+}
+
+function tryLoad(experiment: PlayExperiment): Pick<LoadedText, 'scenario' | 'problems'> {
+  try {
+    return { scenario: loadEdited(experiment).scenarios[0]!, problems: [] };
+  } catch (error) {
+    if (error instanceof ScenarioError) return { scenario: null, problems: error.problems };
+    throw error;
+  }
+}
 
 /** Null if the text has errors. */
 export function loadState(state: PlayState): Scenario | null {
-  const { origin, text } = state;
-  if (loaded?.text !== text || loaded.origin !== origin)
-    loaded = { origin, text, scenario: tryIfValid(() => loadChosenCell(toExperiment(state))) };
-  return loaded.scenario;
+  return loadText(state).scenario;
+}
+
+/** The scenario before any edit. Null if it has errors. */
+export function loadUnedited(state: PlayState): Scenario | null {
+  return loadState({ ...state, text: state.written, wasExpectValid: undefined });
+}
+
+export function listStateProblems(state: PlayState): readonly Problem[] {
+  return loadText(state).problems;
 }
 
 /** Empty if the text has errors. */

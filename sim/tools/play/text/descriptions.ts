@@ -11,12 +11,12 @@ export function stripHazardId(description: string): string {
   return description.replace(HAZARD, '');
 }
 
-/** Parses only the description, since whole files take too long for hundreds of scenarios. */
-export function readDescription(text: string): string {
-  const [block = ''] = /^description:.*(?:\n(?:[ \t]+.*)?)*/m.exec(text) ?? [];
+/** Parses only this key, since whole files take too long for hundreds of scenarios. Empty if it has no text. */
+export function readTopValue(text: string, key: 'name' | 'description'): string {
+  const [block = ''] = new RegExp(`^${key}:.*(?:\\n(?:[ \\t]+.*)?)*`, 'm').exec(text) ?? [];
   try {
-    const { description } = (parse(block) ?? {}) as { readonly description?: unknown };
-    return typeof description === 'string' ? description : '';
+    const value = (parse(block, { schema: 'failsafe' }) as Readonly<Record<string, unknown>> | null)?.[key];
+    return typeof value === 'string' ? value : '';
   } catch {
     return '';
   }

@@ -1,15 +1,15 @@
-/** Changes a scenario's text when a step of `chaos` is moved, deleted or added. Null: there is no place for it. */
+/** The steps of `chaos` as the page shows them: outages, their times, and the faults that can be added. */
 import { formatTime } from '../../../scenario/units.ts';
 import type { FieldTable } from '../../../scenario/model.ts';
-import type { ChaosStep } from '../../adapters/playground/played-run.ts';
-import { removeRow, setValues } from '../../adapters/playground/rewrite.ts';
+import type { ChaosStep } from '../../adapters/playground/chaos-steps.ts';
+import { setValues } from '../../adapters/playground/rewrite.ts';
 
 /** A step with the steps that end it. An outage may have several rows in the file. */
 export interface OutageSteps {
   readonly step: ChaosStep;
   /** The steps that end this step and no other, in the order of time. They move with it. */
   readonly endings: readonly ChaosStep[];
-  /** The step that finally ends the outage. Null if its own `for` ends it, or nothing. */
+  /** The step that finally ends the outage. Null if its own `for` ends it, an event, or nothing. */
   readonly endedBy: ChaosStep | null;
 }
 
@@ -20,7 +20,8 @@ export function findOutage(steps: readonly ChaosStep[], index: number): OutageSt
   const endings = step.endings.map((each) => steps[each]!);
   const isShared = (ending: ChaosStep): boolean =>
     steps.some((other) => other !== step && other.endings.includes(ending.index));
-  return { step, endings: endings.filter((ending) => !isShared(ending)), endedBy: endings.at(-1) ?? null };
+  const endedBy = endings.findLast(({ atUs }) => atUs !== null) ?? null;
+  return { step, endings: endings.filter((ending) => !isShared(ending)), endedBy };
 }
 
 /** The moment at which an outage ends. A fault that nothing ends lasts until `runEndUs`. */
@@ -61,66 +62,14 @@ export function roundToGrid(us: number, gridUs: number): number {
   return Math.max(0, Math.round(us / gridUs) * gridUs);
 }
 
+/** The last time of the grid that is not after `us`. */
+export function floorToGrid(us: number, gridUs: number): number {
+  return Math.floor(us / gridUs) * gridUs;
+}
+
 /** A time for the scenario's text: in seconds up to ten minutes, as on the axis. */
 export function formatScenarioTime(us: number): string {
   return us % 1_000 === 0 && us < 600_000_000 ? `${us / 1_000_000}s` : formatTime(us);
-}
-
-/** Moves the outage to `atUs`. Its length stays the same. */
-export function moveOutage(text: string, { step, endings }: OutageSteps, atUs: number): string | null {
-  const byUs = atUs - (step.atUs ?? 0);
-  return setStepTimes(
-    text,
-    [step, ...endings].map((each) => [each, (each.atUs ?? 0) + byUs]),
-  );
-}
-
-/** Moves the step that ends the outage, or sets its `for`. Null if the step ends by itself, as an upgrade does. */
-export function stretchOutage(text: string, { step, endedBy }: OutageSteps, toUs: number): string | null {
-  const forUs = toUs - (step.atUs ?? 0);
-  if (forUs <= 0) return null;
-  if (step.forUs === null && endedBy !== null) return setStepTimes(text, [[endedBy, toUs]]);
-  return step.takesFor ? setValues(text, [[`chaos.${step.index}.for`, formatScenarioTime(forUs)]]) : null;
-}
-
-/**
- * Moves the outage to another moment and gives it another length. If the step may have `for`, the steps that ended it
- * are removed.
- */
-export function placeOutage(
-  text: string,
-  outage: OutageSteps,
-  { atUs, forUs }: { readonly atUs: number; readonly forUs: number },
-): string | null {
-  const { step, endings } = outage;
-  if (!step.takesFor)
-    return setStepTimes(text, [[step, atUs], ...endings.map((each) => [each, atUs + forUs] as const)]);
-  const lasting = setValues(text, [
-    [`chaos.${step.index}.at`, formatScenarioTime(atUs)],
-    [`chaos.${step.index}.for`, formatScenarioTime(forUs)],
-  ]);
-  return lasting && removeSteps(lasting, endings);
-}
-
-export function removeOutage(text: string, { step, endings }: OutageSteps): string | null {
-  return removeSteps(text, [step, ...endings]);
-}
-
-function setStepTimes(
-  text: string,
-  times: readonly (readonly [step: ChaosStep, atUs: number])[],
-): string | null {
-  return setValues(
-    text,
-    times.map(([{ index }, atUs]) => [`chaos.${index}.at`, formatScenarioTime(atUs)] as const),
-  );
-}
-
-/** The text without these steps. The last step is removed first, so that the others keep their places. */
-function removeSteps(text: string, steps: readonly ChaosStep[]): string | null {
-  return steps
-    .toSorted((a, b) => b.index - a.index)
-    .reduce<string | null>((left, { index }) => left && removeRow(left, 'chaos', index), text);
 }
 
 /** A fault of a node or a link, in the words of a menu. */
