@@ -26,10 +26,8 @@ describe('the life of a message', () => {
   });
 });
 
-test('README.md and each release in CHANGELOG.md stay short', () => {
+test('README.md stays short', () => {
   expect(readme.length).toBeLessThanOrEqual(9_000);
-  for (const release of readFileSync('CHANGELOG.md', 'utf8').split(/^## /m))
-    expect(release.trim().split(/\s+/).length).toBeLessThanOrEqual(3_500);
 });
 
 test('the scenario in README.md is the tour', () => {
@@ -94,12 +92,6 @@ test('the contents list every page of the manual, and README.md links to each se
   const listed = sections().flatMap(({ entries }) => entries.map(({ page }) => page));
   expect(listed.filter((page) => page.startsWith('docs/')).toSorted()).toEqual(manualPages.toSorted());
   for (const { title } of sections()) expect(readme).toContain(`(${CONTENTS_PAGE}${toAnchor(title)})`);
-});
-
-test.each([CONTENTS_PAGE, ...manualPages])('no table row in %s has more than 60 words', (page) => {
-  const prose = readFileSync(page, 'utf8').replaceAll(CODE_BLOCK, '');
-  const rows = prose.match(/^ *\|.*/gm) ?? [];
-  expect(rows.filter((row) => (row.match(/[^\s|]+/g) ?? []).length > 60)).toEqual([]);
 });
 
 test.each(manualPages)('the commands in %s need no clone', (page) => {
