@@ -95,7 +95,7 @@ function describeFailing(
   const risks = listFailingRisks(check.plan.scenario, check.coverage?.setup);
   const kinds = [...new Set(risks.map(({ kind }) => kind))];
   const failing = [
-    open.length > 0 && `in ${formatShortList(open.map(nameCell), NAMED_CELLS_MAX)}`,
+    open.length > 0 && `in ${nameCells(open)}`,
     failedRuns > 0 && `in ${formatCounted(failedRuns, 'run')} of the scenario as written`,
     kinds.length > 0 && `on the ${kinds.length === 1 ? 'risk' : 'risks'} ${list(kinds)}`,
     kinds.length === 0 && listForbiddenGaps(check.coverage).length > 0 && 'on a gap that no run shows',
@@ -151,6 +151,11 @@ function listHazards({ failedCells }: SurvivalCheck): readonly UnavoidableHazard
 /** The cells that fail, the worst first, and those that prove nothing. */
 function listOpenCells({ cells, failedCells }: SurvivalCheck): readonly GridCell[] {
   return [...failedCells, ...cells.filter(({ outcome }) => cellVerdicts[outcome.state] === 'unknown')];
+}
+
+function nameCells(cells: readonly GridCell[]): string {
+  const names = cells.map(nameCell);
+  return names.length > NAMED_CELLS_MAX ? formatShortList(names, NAMED_CELLS_MAX) : list(names);
 }
 
 function nameCell({ added }: GridCell): string {
