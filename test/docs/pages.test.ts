@@ -118,7 +118,12 @@ test('the scenario reference has the current tables and every key of the scenari
   expect(texts).toEqual(fillTables(texts));
   const page = texts.join('\n');
   expect(page).not.toMatch(/^\| `.*\| \|$/m);
-  const words = new Set(page.match(/[\w-]+(?:\.[\w-]+)*/g)?.flatMap((word) => [word, ...word.split('.')]));
+  // Keys that only stored scenarios have are explained with the upgrade notes.
+  const [formerKeys = ''] =
+    /^### Keys of stored scenarios\n[^]*?\n#/m.exec(readFileSync('CHANGELOG.md', 'utf8')) ?? [];
+  const words = new Set(
+    `${page}\n${formerKeys}`.match(/[\w-]+(?:\.[\w-]+)*/g)?.flatMap((word) => [word, ...word.split('.')]),
+  );
   expect(listAllKeys(scenario).filter(({ key }) => !words.has(key))).toEqual([]);
 });
 
