@@ -77,13 +77,14 @@ export interface FoundAdvice extends FixScope {
 export interface TestedCheck {
   /** `unknown` if no run has failed, but some were not made, or not at full size. */
   readonly verdict: Verdict;
-  /** True if the patch alone fails, and the runs were made with the values that are the user's to choose. */
-  readonly hasChoices: boolean;
-  /** True if the advice also changes what an operator does, which no patch has. */
-  readonly lacksOperatorStep: boolean;
-  /** With the patch. */
+  /** True if `runs` has every run of the check. */
+  readonly isComplete: boolean;
+  /** The advice outside the patch with which a failing check passes. `operator_steps` includes any choices. */
+  readonly passesWith?: 'choices' | 'operator_steps';
+  /** The checked scenario, without and with the patch. */
+  readonly written: Scenario;
   readonly scenario: Scenario;
-  /** The seeds come first. Without a patch, they end with the first that fails. */
+  /** The seeds come first. */
   readonly runs: readonly CheckedTrial[];
   /** The failed expectations that only several seeds can answer. */
   readonly ofSeeds: readonly JudgedCheck[];

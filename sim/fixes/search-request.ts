@@ -2,7 +2,6 @@
 import type { CriticalRisks } from '../runs/setup-risks.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { AdviceOptions } from './advice/advice-options.ts';
-import type { PlannedSeeds } from '../runs/check-seeds.ts';
 import type { MadeTrials, SearchProgress } from './trials/trials.ts';
 import type { Change } from './edits/change.ts';
 import type { SearchGoalName } from './search/goals.ts';
@@ -19,11 +18,6 @@ export interface FixSearchOptions extends AdviceOptions {
   readonly onRecovery?: ((plan: PlannedRecovery) => void) | undefined;
   /** Called before each run. */
   readonly onProgress?: ((progress: SearchProgress) => void) | undefined;
-  /**
-   * The check that the fix has to pass, or null for none. By default it is that of `watership test`, unless the scenario
-   * is a cell of a matrix, or the caller limits the other runs with `variationsMax`.
-   */
-  readonly check?: PlannedSeeds | null | undefined;
   /** The share of the usual budget of trials; 1 if absent. */
   readonly effort?: number | undefined;
   /** The most runs with other seeds and fault lengths; by default as many as the size of the scenario allows. */

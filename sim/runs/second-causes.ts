@@ -21,7 +21,7 @@ export function* findSecondCauses(
     const rerun = yield* reruns.run({ without: [], seed: result.seed, hasManualAcks: true });
     const after = rerun?.diagnosis.problems.find(({ key }) => key === problem.key);
     const hazard = after && findSuccessor(cause, problem, after);
-    if (hazard) found.set(cause, { hazard, lost: after.size });
+    if (hazard) found.set(cause, { hazard, lost: countLost(after, hazard) });
   }
   return found;
 }
@@ -32,11 +32,13 @@ function findSuccessor(
   before: RunProblem<Unworded>,
   after: RunProblem<Unworded>,
 ): string | undefined {
-  const count = ({ causes }: RunProblem<Unworded>, hazard: string | undefined): number =>
-    causes.reduce((sum, each) => sum + (each.hazard === hazard ? (each.count ?? 0) : 0), 0);
   const least = CLEAR_SHARE * (cause.count ?? before.size);
   return after.causes
     .map(({ hazard }) => hazard)
     .filter((hazard) => hazard !== cause.hazard && hazard !== 'unexplained')
-    .find((hazard) => count(after, hazard) - count(before, hazard) >= least);
+    .find((hazard) => countLost(after, hazard) - countLost(before, hazard) >= least);
+}
+
+function countLost({ causes }: RunProblem<Unworded>, hazard: string | undefined): number {
+  return causes.reduce((sum, each) => sum + (each.hazard === hazard ? (each.count ?? 0) : 0), 0);
 }

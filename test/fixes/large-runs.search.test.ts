@@ -67,7 +67,7 @@ queues: [{ name: orders }]
 workloads:
   - { name: shop, publish: { routing_key: orders, rate: 200/s, stop: 10s, confirms: true } }
   - { name: till, consume: { queue: orders, concurrency: 20, prefetch: 20, processing_time: 50ms } }
-chaos: [{ at: 5.2s, reset: till }]
+chaos: [{ at: 3.2s, reset: till }, { at: 7.2s, reset: till }]
 `;
   const { gain, step_table: table } = searched(text, { events: 300_000 }).advice!;
   const { as_written: before, rows } = table!;

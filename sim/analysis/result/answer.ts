@@ -181,8 +181,8 @@ export interface Advice {
   readonly command: string;
   /** What the change was tested against and what it does not cover, or that it was not tested. */
   readonly coverage?: string;
-  /** How `watership test` ends with the change. Absent if that is not known, or says nothing new. */
-  readonly check?: { readonly passes: boolean; readonly sentence: string };
+  /** How `watership test` ends with the change, if that is known. `passes` is absent if only a part of it was run. */
+  readonly check?: { readonly passes?: boolean; readonly sentence: string };
   /** The user's run after each step. Absent if no change was tested. */
   readonly step_table?: StepTable;
   /** The same fault with other seeds, lengths and nodes, as written and fixed. Absent with fewer than two such runs. */

@@ -95,7 +95,7 @@ export interface ProblemCause<Text = string> extends Pick<
 
 export interface SecondCause {
   readonly hazard: string;
-  /** The messages that the same subscriber lost in that rerun, whatever their cause. */
+  /** The messages that the same subscriber lost to that hazard in the rerun. */
   readonly lost: number;
 }
 

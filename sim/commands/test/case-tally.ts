@@ -358,7 +358,7 @@ export class CaseTally {
 
   /** Returns the answer for the summary with a remedy that `seek` has found; null if the case has no summary. */
   async *answered(
-    seek: (plan: PlannedSet, run: ScenarioRun, check: PlannedSet) => AsyncFeature<AnswerWithFix>,
+    seek: (plan: PlannedSet, run: ScenarioRun, check: PlannedSet | null) => AsyncFeature<AnswerWithFix>,
     undo: readonly Change[],
   ): AsyncFeature<ReportedAnswer | null> {
     const ofCell = this.summariseWorstCell();
@@ -371,7 +371,9 @@ export class CaseTally {
     }
     if (this.failed === null) return null;
     const { run, scenario } = this.failed;
-    const { answer, set } = yield* seek({ ...planned.plan, scenario }, run, planned.plan);
+    // The search does not make the runs of `--vary-faults`, so it cannot tell how that check ends.
+    const check = planned.variesFaults === true ? null : planned.plan;
+    const { answer, set } = yield* seek({ ...planned.plan, scenario }, run, check);
     const fix = survival && (yield* (await loadGridSearch()).extendFixToGrid(survival, set, run, options));
     const extended = fix ? extendAdviceToGrid(answer.do_this, fix) : answer.do_this;
     const failed = fix?.kind === 'found' ? [] : listFailedColumns(run.judgement);

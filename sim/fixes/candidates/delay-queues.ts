@@ -123,7 +123,11 @@ function canReplace({ topology, workloads }: Scenario, exchange: Exchange): bool
   const isFed = tables.some((table) =>
     Object.entries(table).some(([key, value]) => key.endsWith('-exchange') && value === name),
   );
-  return !isTaken && !isManaged && !isFed;
+  // A policy for the old name would not cover the copy, whose unroutable messages would then be dropped.
+  const hasPolicy = selectLocal(topology.policies).some(
+    ({ definition }) => 'alternate-exchange' in definition,
+  );
+  return !isTaken && !isManaged && !isFed && !hasPolicy;
 }
 
 function keepArguments(table: FieldTable): FieldTable {

@@ -93,7 +93,10 @@ function judgeByCheck(plain: FixCase): CheckCase {
 }
 
 /** The checks by which `test` judges this run. At another instant, a hazard under `accept` fails none. */
-export function listChecks({ scenario, run }: Trial, { variation }: FixCase): readonly JudgedCheck[] {
+export function listChecks(
+  { scenario, run }: Pick<Trial, 'scenario' | 'run'>,
+  { variation }: FixCase,
+): readonly JudgedCheck[] {
   if (variation?.aim === undefined) return run.check?.asWritten.checked ?? [];
   return (run.check?.byLimits.checked ?? []).filter(
     (check) => check.held || findAcceptedHazards(run, check, scenario.expect).length === 0,

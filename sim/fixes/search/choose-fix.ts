@@ -116,10 +116,11 @@ function listDemands(
 
 /** The seeds can show that the strategy has to change, and the instants that a client does. The likelier comes first. */
 function listCheckDemands(searcher: FixSearcher, check: CheckRuns): readonly FixDemand[] {
-  /** A check that the user's run fails cannot pass, so its other runs get no steps. */
+  /** If the user's run is one of the check's and still fails, the check cannot pass, and its other runs get no steps. */
   const demand = (listCases: (plan: Plan) => Steps<readonly CheckCase[]>): FixDemand =>
     function* ({ plan }) {
-      for (const limit of CHECK_LIMITS) if (yield* searcher.isLeft(plan, limit, check.own)) return [];
+      for (const limit of check.seeds.includes(check.own) ? CHECK_LIMITS : [])
+        if (yield* searcher.isLeft(plan, limit, check.own)) return [];
       return [{ limits: CHECK_LIMITS, cases: yield* listCases(plan) }];
     };
   const listInstants = (plan: Plan) => check.listInstants(searcher.complete(plan));

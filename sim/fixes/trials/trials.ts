@@ -141,7 +141,7 @@ export interface TrialCase {
   readonly isLight?: boolean;
   /** With `isLight`: the length limits that go with the lower rates. */
   readonly lowerLimits?: LighterLoad['lowerLimits'];
-  /** The scenario of the user's file, if the search began with a variation of it. */
+  /** For a run of the check: the scenario of the user's file. The search may have begun with a variation of it. */
   readonly base?: Scenario | undefined;
   /** With `isLight`: the same case at the user's traffic. */
   readonly full?: TrialCase;
@@ -344,7 +344,9 @@ export class Trials {
 }
 
 /** False if both the edits and the case change `chaos`. Steps that were moved or added would not fit another fault. */
-function fitsCase(edits: Edits, { changes }: TrialCase): boolean {
+function fitsCase(edits: Edits, { changes, base }: TrialCase): boolean {
+  // The instants of a check are aimed at the steps that the edits leave.
+  if (base !== undefined) return true;
   const movesSteps = listChanges(edits).some(({ path }) => /^chaos(?:$|\.\+|\.\d+\.for$)/.test(path));
   return !movesSteps || !changes.some(({ path }) => path.startsWith('chaos'));
 }

@@ -7,7 +7,7 @@ import { hasDamage } from '../../fixes/advice/test-check.ts';
 import type { CheckedTrial, FoundAdvice, TestedCheck } from '../../fixes/found-fix.ts';
 import { NOTHING_NAMED } from '../../scenario/expect-model.ts';
 import { isKnownGap } from '../../scenario/results.ts';
-import { changesCheck } from '../../scenario/settings/check-keys.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { formatCounted, formatNumber } from '../../text/phrases.ts';
 import { toExcerpt } from '../../text/printable.ts';
 import { formatExpectEntry, summariseChecks, writeAcceptingExpect } from '../checks/accepting-line.ts';
@@ -26,64 +26,67 @@ const NOTHING_FURTHER = {
   hasFurtherDuplicates: false,
 };
 
-export const UNCHECKED = 'The check of "watership test" was not run in full with the fix.';
+const PASSES_WITH = {
+  choices: 'only passes if you also change what is yours to choose',
+  operator_steps:
+    'only passes if you also make the changes that are not in the patch, such as those to "chaos"',
+};
 
-export function describeCheckOutcome({ check, patch, choices, run, unfixed }: FoundAdvice): Advice['check'] {
+export const UNCHECKED = 'The fix was not tried in all runs of "watership test".';
+
+export function describeCheckOutcome(found: FoundAdvice): Advice['check'] {
+  const { check, patch, run, unfixed } = found;
   if (check === null || check.verdict === 'unknown') return undefined;
-  if (patch === null && !check.hasChoices) {
+  const test = `"watership test"${describeScope(check.written)}`;
+  if (check.passesWith) return { passes: false, sentence: `${test} ${PASSES_WITH[check.passesWith]}.` };
+  if (patch === null) {
     // Without a change, the line is left out if a failed expectation or "No tested change prevents this" says as much.
     const isStated = run.result.failures.length > 0 || unfixed !== null;
     if (isStated || !check.runs.some(({ checked }) => hasDamage(checked))) return undefined;
-    const sentence = `No change was found with which "watership test" passes. It fails${describeFailure(check)}`;
-    return { passes: false, sentence };
-  }
-  const values = choices.length === 1 ? 'value that is' : 'values that are';
-  const hasOperatorStep = patch?.edits.some(
-    ({ changes }) => changes.length > 0 && changes.every(({ path }) => changesCheck(path)),
-  );
-  if (check.verdict === 'passed' && hasOperatorStep === true && !check.hasChoices) {
-    const sentence =
-      '"watership test" passes once you also edit "chaos" for the step that is not in the patch.';
-    return { passes: false, sentence };
-  }
-  if (check.verdict === 'passed')
-    return check.hasChoices
-      ? {
-          passes: false,
-          sentence: `"watership test" only passes if you also change the ${values} yours to choose.`,
-        }
-      : { passes: true, sentence: `With the fix, "watership test" passes${describeRuns(check)}.` };
-  if (check.lacksOperatorStep)
     return {
       passes: false,
-      sentence: '"watership test" fails until you also change "chaos", which a patch leaves alone.',
+      sentence: `No tested change makes ${test} pass. It fails${describeFailure(check)}`,
     };
-  const outdated = findOutdated(check, run);
-  if (outdated !== undefined) {
-    const { expected, observed, line } = describeCheck(outdated);
-    const sentence = `With the fix, "watership test" fails until you update line ${line}, which describes the run without it: ${quoteCheck(expected, observed)}.`;
+  }
+  // The faults of `survives` are for the caller to run, so their check has no verdict here.
+  if (check.verdict === 'passed' && check.scenario.expect?.survival !== undefined)
+    return { sentence: `With the fix, the faults as written pass ${test} (${countRuns(check)}).` };
+  if (check.verdict === 'passed')
+    return { passes: true, sentence: `With the fix, ${test} passes (${countRuns(check)}).` };
+  const broken = findBrokenByFix(check, run);
+  if (broken !== undefined) {
+    const { expected, observed, line } = describeCheck(broken);
+    const sentence = `With the fix, ${test} fails on line ${line}, which holds without it: ${quoteCheck(expected, observed)}. If that line describes the damage, update it.`;
     return { passes: false, sentence };
   }
-  const opening = `Even with the fix, "watership test" fails${describeFailure(check)}`;
+  const opening = `Even with the fix, ${test} fails${describeFailure(check)}`;
   return { passes: false, sentence: joinPresent(opening, describeWayToPass(check)) };
 }
 
-/** A scenario with `survives` has further runs, which the caller reports. */
-function describeRuns({ runs, scenario }: TestedCheck): string {
-  const instants = runs.filter(({ variation }) => variation.aim !== undefined).length;
-  const seeds = formatCounted(runs.length - instants, 'seed');
-  const counts = instants === 0 ? seeds : `${seeds}, ${formatCounted(instants, 'other instant')}`;
-  return scenario.expect?.survival === undefined ? ` (${counts})` : ` the written faults (${counts})`;
+/** The check covers one cell of a matrix, and keeps the values of `--set`, which no patch has. */
+function describeScope({ matrix, source }: Scenario): string {
+  if (Object.keys(matrix).length > 0) return ' of this configuration';
+  return (source.overrides ?? []).length > 0 ? ' with the same --set' : '';
 }
 
-/** An expectation that the fix breaks although it leaves no forbidden damage, such as `lost: 10`. */
-function findOutdated({ runs, ofSeeds }: TestedCheck, written: FoundAdvice['run']): JudgedCheck | undefined {
+function countRuns({ runs }: TestedCheck): string {
+  const instants = runs.filter(({ variation }) => variation.aim !== undefined).length;
+  const seeds = formatCounted(runs.length - instants, 'seed');
+  return instants === 0 ? seeds : `${seeds}, ${formatCounted(instants, 'other instant')}`;
+}
+
+/** An expectation that holds in the user's run, and fails with the fix although that leaves no forbidden damage. */
+function findBrokenByFix(
+  { runs, ofSeeds }: TestedCheck,
+  written: FoundAdvice['run'],
+): JudgedCheck | undefined {
   if (runs.some(({ run }) => hasDamage(run.check?.byLimits.checked ?? []))) return undefined;
-  const failedBefore = (written.check?.asWritten.checked ?? [])
-    .filter(({ held }) => !held)
-    .map(identifyCheck);
-  return [...runs.flatMap(({ checked }) => checked), ...ofSeeds].find(
-    (each) => !each.held && each.gap === undefined && !failedBefore.includes(identifyCheck(each)),
+  const { checked = [], sometimes, hazard } = written.check?.asWritten ?? {};
+  const held = checked.filter((each) => each.held).map(identifyCheck);
+  const same = runs.find(({ variation: { seed, aim } }) => seed === written.result.seed && aim === undefined);
+  return (
+    same?.checked.find((each) => !each.held && held.includes(identifyCheck(each))) ??
+    (sometimes === true || hazard === true ? ofSeeds[0] : undefined)
   );
 }
 
@@ -116,7 +119,7 @@ function quoteCheck(expected: string, observed: Scalar): string {
 }
 
 /** The catalog's way out of a hazard, and the `expect` with which all runs would pass. A gap names its own cure. */
-function describeWayToPass({ runs, scenario, hasChoices }: TestedCheck): string {
+function describeWayToPass({ runs, scenario, isComplete }: TestedCheck): string {
   const failed = runs.flatMap(({ checked }) => checked.filter(({ held }) => !held));
   if (failed.every(({ gap }) => gap !== undefined && !isKnownGap(gap))) return '';
   const failing = findFailingRun(runs)!.run;
@@ -128,7 +131,7 @@ function describeWayToPass({ runs, scenario, hasChoices }: TestedCheck): string 
     return summariseChecks({ ...run.result, failures }, { checked: checked.map(describeCheck) });
   });
   // The line has to cover all runs of the check, as the patch alone makes them.
-  const isWhole = runs.length > 1 && !hasChoices && scenario.expect?.survival === undefined;
+  const isWhole = isComplete && scenario.expect?.survival === undefined;
   const checked = { ...scenario, expect: scenario.expect ?? NOTHING_NAMED };
   const accepting = isWhole ? writeAcceptingExpect(checked, summaries, NOTHING_FURTHER) : null;
   return joinPresent(

@@ -103,7 +103,7 @@ export function wordAdvice(
       ...table.remarks,
       ...describeOverall(table, words),
       ...(advice.other_runs ? [summariseOtherRuns(advice.other_runs, left)] : []),
-      ...(advice.check?.passes === true ? [advice.check.sentence] : []),
+      ...(advice.check && advice.check.passes !== false ? [advice.check.sentence] : []),
     ],
     rows: [
       ...groups

@@ -15,16 +15,16 @@ type RunAction = readonly [verb: string, rest: string];
 const WORDS = {
   lost: ['lost messages', ['lose', 'more messages']],
   dropped: ['dropped messages', ['drop', 'more messages']],
-  ends: ['ended partitioned or down', ['end', 'partitioned or down']],
+  ends: ['ended partitioned or down', ['end', 'worse than before']],
   stuck: ['left messages stuck', ['leave', 'more messages stuck']],
   not_recovered: ['left a client stalled', ['leave', 'more clients stalled']],
   unconfirmed: ['left messages unconfirmed or stuck', ['leave', 'more messages unconfirmed']],
   parked: ['parked messages', ['park', 'more messages']],
-  outage: ['had an outage', ['wait', 'longer']],
+  outage: ['had an outage', ['make', 'clients wait longer']],
   refused: ['left messages unsent', ['leave', 'more messages unsent']],
   duplicates: ['repeated messages', ['repeat', 'more messages']],
 } as const satisfies Partial<Record<ScorecardColumn, readonly [did: string, adds: RunAction]>>;
-const BACKS_OFF: RunAction = ['back', 'off for longer'];
+const BACKS_OFF: RunAction = ['make', 'clients back off for longer'];
 
 type WordedColumn = keyof typeof WORDS;
 

@@ -88,7 +88,7 @@ export function describeSecondCause({
   if (second === undefined) return [];
   const { id, title } = getHazard(second.hazard);
   return [
-    `Manual acknowledgements alone would not have saved them. A rerun with them lost ${formatCounted(second.lost, 'message')}: ${title[0]!.toLowerCase()}${title.slice(1)} (${id}).`,
+    `Manual acknowledgements alone are no cure. With them, a rerun still lost ${formatCounted(second.lost, 'message')}: ${title[0]!.toLowerCase()}${title.slice(1)} (${id}).`,
   ];
 }
 

@@ -122,7 +122,7 @@ describe('the migration of a queue that shares its binding', () => {
     const phrases: Readonly<Record<string, readonly string[]>> = {
       'stop (?:the )?publishers': [find('stop the publishers')],
       'drain|wait until': [find('wait until')],
-      'stop the consumers': [find('stop the consumers')],
+      'stop (?:the )?consumers': [find('stop the consumers')],
       'delete the queue': [find('delete_queue')],
       redeclare: [find('declare queue')],
       recreate: [find('delete_queue'), find('declare queue')],
@@ -138,7 +138,7 @@ describe('the migration of a queue that shares its binding', () => {
 
   test('is safe in the words of the advice', () => {
     const lines = spellOut(describeMigrationOrder('the queue'));
-    expect(lines).toContainEqual(expect.stringContaining('declare queue'));
+    expect(lines).toEqual(getBlock('With a pause').filter((line) => !line.includes('list_queues')));
     expect(isSafe(shop, lines)).toBe(true);
     expect(isSafe(shop, spellOut('drain, recreate and rebind the queue'))).toBe(false);
   });

@@ -4,10 +4,11 @@ import { findFailingRun } from '../../../bench/patched/run-check.ts';
 import { applyAdvice } from '../../../bench/textbook/score-settling.ts';
 import { addRemedies } from '../../../sim/commands/with-remedies.ts';
 import { loadText, simulate } from '../../simulation.ts';
+import type { Override } from '../../../sim/scenario/settings/overrides.ts';
 
-function advise(setup: string) {
+function advise(setup: string, overrides: readonly Override[] = []) {
   const text = `name: ferry\n${setup}\n`;
-  const scenario = loadText('ferry.yaml', text)[0]!;
+  const scenario = loadText('ferry.yaml', text, { overrides })[0]!;
   const { result } = addRemedies(scenario, simulate(scenario), { goal: 'damage', onlyPrevention: true });
   const advice = result.answer.do_this!;
   const { set = [] } = advice;
@@ -30,6 +31,24 @@ test('a loss that only another instant shows gets a step, with which the check p
   expect([check?.passes, passes()]).toEqual([true, true]);
 });
 
+test('a pass that rests on --set says so, because the patched file lacks that value', () => {
+  const { check, passes } = advise(`${KILLED_WORKER}\n${BETWEEN_MESSAGES}`, [['rabbitmq', '"4.2"']]);
+  expect(passes()).toBe(false);
+  expect(check?.sentence).toContain('"watership test" with the same --set passes');
+});
+
+test("if only a value of the user's cures the damage, the answer says that the check needs it", () => {
+  const { check, choice, passes } = advise(`rabbitmq: "4.2"
+nodes: [n1]
+queues: [{ name: tickets, arguments: { x-message-ttl: 1000 } }]
+workloads:
+  - { name: kiosk, publish: { routing_key: tickets, rate: 2/s, stop: 8s, confirms: true } }
+  - { name: gate, consume: { queue: tickets, prefetch: 10, start: 5s } }`);
+  expect(choice?.set.join()).toContain('x-message-ttl');
+  expect([check?.passes, passes()]).toEqual([false, false]);
+  expect(check?.sentence).toContain('only passes if you also change what is yours to choose');
+});
+
 test('a gap is named, because no setting closes it', () => {
   const { check, passes } = advise(`${KILLED_WORKER}\n${BETWEEN_MESSAGES}`);
   expect([check?.passes, passes()]).toEqual([false, false]);
@@ -41,7 +60,7 @@ test('an expectation of the damage itself is called outdated, and stays out of t
   const { set, check, passes } = advise(`rabbitmq: "4.2"\n${KILLED_WORKER}\n${chaos}\nexpect: { lost: 1 }`);
   expect(set.filter((change) => !change.startsWith('workloads.'))).toEqual([]);
   expect([check?.passes, passes()]).toEqual([false, false]);
-  expect(check?.sentence).toContain('until you update line 9');
+  expect(check?.sentence).toContain('fails on line 9, which holds without it');
 });
 
 test('if the patch is not enough, the check passes with the line that the answer quotes', () => {

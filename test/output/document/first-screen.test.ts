@@ -206,7 +206,7 @@ test('the other runs get a sentence on the worst damage, and one on what the fix
   }));
   const screen = show({ do_this: { ...advice, other_runs: tabulateOtherRuns(runs, false) } });
   expect(screen.replaceAll(/\s+/g, ' ')).toContain(
-    'Of 3 other runs, 2 lost messages, and now none does. With the fix, 1 run waits longer (120 s) and 1 run repeats more messages.',
+    'Of 3 other runs, 2 lost messages, and now none does. With the fix, 1 run makes clients wait longer (120 s) and 1 run repeats more messages.',
   );
 });
 
@@ -217,7 +217,7 @@ test.each([
     { lost: 2 },
     wait(31),
     true,
-    '2 lost messages, and now none does. With the fix, 2 runs back off for longer (31 s).',
+    '2 lost messages, and now none does. With the fix, 2 runs make clients back off for longer (31 s).',
   ],
 ])('other runs that go from %j to %j are summed up in few words', (from, to, backsOff, sentence) => {
   const [written, fixed] = createRuns(from, to).map((scorecard) => ({ seed: 1, command: '', scorecard }));

@@ -136,7 +136,8 @@ export function atLossOfRecipient({ decision, history }: LostCase): DecisionMome
   const separation = history.peers
     .between(node, { fromUs: timeUs, untilUs: Infinity })
     .find(({ peer, number }) => peer === consumerNode && faults.includes(history.behind(number, 'step')));
-  if (separation !== undefined) return { timeUs, because: history.behind(separation.number, 'step')!.number };
+  if (separation !== undefined)
+    return { timeUs, because: (history.behind(separation.number, 'step') ?? separation).number };
   return history.recipients.findLoss(decision!) ?? decision!;
 }
 /**

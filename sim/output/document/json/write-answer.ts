@@ -167,7 +167,7 @@ function writeAdvice(advice: Advice): JsonAdvice {
         })),
       },
     }),
-    ...(advice.check && { passes_check: advice.check.passes }),
+    ...(advice.check?.passes !== undefined && { passes_check: advice.check.passes }),
     set,
     command,
     lines,
