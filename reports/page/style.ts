@@ -68,7 +68,7 @@ const STACK = `
 .rows{width:max-content;min-width:100%}
 .zoom-note{margin:0;padding:2px 8px;border-top:1px solid var(--hairline);font-size:.82rem;color:var(--muted)}
 :root{--plot:1056px;--gutter:174px}@media screen and (min-width:1000px){:root{--gutter:clamp(174px,var(--label-width,0px),30vw)}}
-.plot{flex:none;position:relative}.plot svg{position:relative;z-index:1}
+.plot{flex:none;position:relative}
 .pins{position:absolute;z-index:1;bottom:0;left:0;height:24px}
 .pins a{position:absolute;top:0;height:24px;border:3px solid transparent;text-align:center;text-decoration:none;white-space:nowrap;font-size:11px;font-weight:700;line-height:18px;font-variant-numeric:tabular-nums;border-radius:12px;background:var(--ink) padding-box;color:var(--surface)}.pins a:hover{background-color:var(--accent)}
 .spot,.spot:hover{position:absolute;padding:0;border:0;background:none;border-radius:4px}.spot:hover{outline:2px solid var(--accent);outline-offset:-2px}
@@ -82,7 +82,7 @@ button.opener,button.opener:hover{min-width:24px;min-height:24px;padding:0;borde
 .below-stack{display:flex;flex-wrap:wrap;align-items:center;justify-content:space-between;gap:0 1rem}.filters{display:flex;flex-wrap:wrap;gap:8px;margin:4px 0;min-width:0;max-width:100%}.filters>*{min-width:0;max-width:14rem;padding:2px 6px;border-color:var(--faultLine)}
 .moment-panel{position:sticky;bottom:0;z-index:5;max-height:42vh;overflow-y:auto;margin:0 0 .6rem;padding:.4rem .8rem .5rem;background:var(--surface);border:1px solid var(--muted);border-radius:6px;font-size:.86rem;line-height:1.4;font-variant-numeric:tabular-nums}
 .moment-panel.is-empty{position:static;padding:0;border:0;background:none;color:var(--muted)}.moment-panel.is-empty b{font-weight:400}.moment-panel:not(.is-pinned) button{display:none}
-:is(.row-faults,.row-workloads) .mark-text[font-weight="600"] text,.plot .mark-text[font-weight="700"] text,.row-faults .mark-text[font-style] text,.plot .role-axis-label text{paint-order:stroke;stroke:var(--surface);stroke-width:3px;stroke-linejoin:round}
+:is(.row-faults,.row-workloads) .mark-text[font-weight="600"] text,.plot .mark-text:is([font-weight="650"],[font-weight="700"]) text,.row-faults .mark-text[font-style] text,.plot .role-axis-label text{paint-order:stroke;stroke:var(--surface);stroke-width:3px;stroke-linejoin:round}
 .when-tablet,.when-phone{display:none}
 .row{display:flex;margin:0;border-top:1px solid var(--hairline)}
 .row:first-child{border-top:0}
@@ -143,11 +143,12 @@ const VIEWS = `
 .source tr.meant{outline-offset:-2px}
 section.meant{outline:0}
 #configuration{margin-top:1rem}#configuration th{font-weight:400;padding-right:1.4rem}
-.cursor{position:absolute;top:0;bottom:0;width:0;border-left:2px solid var(--accent);pointer-events:none}
+.cursor{position:absolute;top:0;bottom:0;width:0;pointer-events:none}
+.cursor:not(.hover)::before{content:"";position:absolute;inset-block:0;z-index:-1;border-left:2px solid var(--accent)}
 .cursor.hover{border-left:1px dashed var(--muted);z-index:2}
 .cursor span{position:absolute;z-index:2;top:2px;left:3px;background:var(--surface);border:1px solid var(--hairline);border-radius:3px;padding:0 .3em;font-size:.82rem;white-space:nowrap}
 .cursor.late span{left:auto;right:3px}
-.rows{position:relative}
+.rows{position:relative;isolation:isolate}
 label{font-size:.86rem}
 .phase::before{content:"";display:inline-block;height:.9em;border-left:1px dotted var(--muted);margin-right:.5em;vertical-align:-.1em}.phase.drain::before{border-left-style:dashed}
 .found{margin-bottom:1rem}.life-of{margin:0;font-size:1.05rem}

@@ -140,9 +140,8 @@ describe.skipIf(browser === null)('the figures of a page', () => {
     await panel.locator('.zoom-note', { hasText: '0:04 to 0:08' }).waitFor();
     expect((await panel.boundingBox())!.y).toBeLessThan(400);
     expect(await panel.locator('.run-note').innerText()).toMatch(/^Worse in other seeds: .* \(seed \d\)/);
-    const overhangs = await page.evaluate<
-      number[]
-    >(`[...document.querySelectorAll('.length-map .wide .mark-text.role-mark text')]
+    const overhangs = await page.evaluate<number[]>(`[...document.querySelectorAll('.length-map .wide text')]
+      .filter((text) => /\\d (lost|stuck|unconfirmed)/.test(text.textContent))
       .map((text) => text.getBBox().width - document.querySelector('.cells_marks path').getBBox().width)`);
     expect(overhangs.map((px) => px < 0)).toEqual([true, true, true]);
     const picture = await copyPicture(page);
