@@ -10,6 +10,7 @@ import { runScenarios } from '../../sim/commands/run/run.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import { fileWith, inFolder, perform } from '../app/cli/captured.ts';
 import { simulate } from '../simulation.ts';
+import { TRANSIENT } from './advised-run.ts';
 import { STRATEGIES } from './sweep-sample.ts';
 
 const browser = await launchChromium();
@@ -182,6 +183,12 @@ describe.skipIf(browser === null)('the figures of a page', () => {
     expect(await page.locator('details', { hasText: 'Result differences' }).textContent()).toMatch(
       /Only run B fails the check .?lost > 0.? \(observed 0\)/,
     );
+  });
+
+  test('the table of the fix begins with the loss that it removes', async () => {
+    const page = await openCommand(['run', fileWith('transient.yaml', TRANSIENT)]);
+    const row = page.locator('.topic', { hasText: /^\s*With the fix/ }).locator('tbody tr');
+    expect((await row.allInnerTexts())[0]).toMatch(/lost[^]*\b19\s+0$/);
   });
 
   test('a failed suite has the written expectation as its heading, and opens that run', async () => {
