@@ -71,7 +71,7 @@ export function frameOpening(data: ChartData): ChartScene {
 
 /** Says which figures follow a zoom, and which do not. */
 export function describeZoom({ fromUs, endUs: toUs }: Pick<ChartScene, 'fromUs' | 'endUs'>): string {
-  return `Zoomed in ${formatPeriod({ fromUs, toUs })}. Counts on the bars are of this range. Key figures and the totals on the left are of the whole run.`;
+  return `Zoomed in ${formatPeriod({ fromUs, toUs })}. The counts at the columns are of this range. Totals, waits and stuck messages are of the whole run.`;
 }
 
 function listPins(data: ChartData): readonly Pin[] {
