@@ -7,6 +7,7 @@ import { checkAcceptance } from './check-acceptance.ts';
 import { checkAdvice } from './check-advice.ts';
 import { checkConfirmedBlame } from './check-blame.ts';
 import { checkBursts } from './check-bursts.ts';
+import { checkCauses } from './check-causes.ts';
 import { checkClaims } from './check-claims.ts';
 import { checkCounts } from './check-counts.ts';
 import { checkFlow } from './check-flow.ts';
@@ -54,6 +55,7 @@ export function checkRun(
   return [
     ...checkWork(run.result.work, recording),
     ...checkSum(recording),
+    ...checkCauses(recording),
     ...listScreenFaults(run.result).map((problem) => ({ kind: 'false timeline', claim: 'lanes', problem })),
     ...checkAnswer(run.result.answer, recording),
     ...checkLead(run.result),

@@ -14,6 +14,7 @@ import type { Scenario, Workload } from '../../sim/scenario/model.ts';
 import { getWorkloadClients } from '../../sim/scenario/workload-clients.ts';
 import type { HeardRecord } from '../../sim/world/records/record.ts';
 import { createAttempts, listenToAttempts } from './attempts.ts';
+import { listenToTraces, type TracedRecord } from './traces.ts';
 import { simulate } from '../../sim/runner/simulate.ts';
 import type { RunWithHistory } from '../../sim/output/scenario-run.ts';
 
@@ -40,6 +41,7 @@ export interface TrackedMessage {
   /** The nodes and proxies to which it was sent, and the nodes that routed or discarded it. */
   readonly passed: Set<string>;
   readonly copies: TrackedCopy[];
+  readonly trace: TracedRecord[];
 }
 
 /** A message in one queue. */
@@ -174,6 +176,7 @@ export class RunRecording {
     listenToAttempts(journal, { getMessage, getCopy }, this.attempts);
     listenToBulk(journal, { publish, deliver, getMessage, getCopy });
     listenToPublishes(journal, getMessage);
+    listenToTraces(journal, ({ publisher, sequence }) => byPublisher[publisher]?.[sequence]);
     listenToDelays(journal, getMessage);
     listenToReplicas(journal, getCopy);
     listenToConsumers(journal, getCopy);
@@ -429,6 +432,7 @@ function newMessage(client: string, sequence: number, publishedUs: number): Trac
     delay: null,
     passed: new Set(),
     copies: [],
+    trace: [],
   };
 }
 

@@ -257,13 +257,17 @@ export function explainProblems(
   ]);
   const isShared = problems.some(({ causes: [cause] }) => cause?.text !== first.causes[0]?.text);
   const owner = first.queue ?? first.service;
-  const lines = causes.map((cause) => {
+  const lines = causes.map((cause, nth) => {
     const hasCount = causes.length > 1 && cause.count !== undefined && format.counts !== 'light';
     const share = hasCount ? `${formatNumber(cause.count)} of them: ` : '';
     // If the causes differ, the line says whose it is. A wait needs no such words, because its cause names the client.
     const subject =
       isShared && !hasParts && owner !== '' ? `For "${owner}", and likewise for the others: ` : '';
-    return { moment: '', text: share + subject + describeCause(cause) };
+    const isDecidedAlike = causes
+      .slice(0, nth)
+      .some((each) => each.decided_by?.text === cause.decided_by?.text);
+    const text = describeCause(isDecidedAlike ? { ...cause, decided_by: undefined } : cause);
+    return { moment: '', text: share + subject + text };
   });
   return {
     problems,

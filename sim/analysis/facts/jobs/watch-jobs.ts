@@ -371,7 +371,13 @@ function watchResumptions(journal: Journal, jobs: JobAccounts, roles: Roles, { r
       if (highestReceived !== resumptions.at(-1)?.highestReceived)
         resumptions.push({ highestPassed: highestReceived, highestReceived, mark });
       const latest = resumptions.at(-1)!;
-      if (skipsUnread) latest.highestPassed = findHighestStored(copies, latest.highestPassed);
+      const highestPassed = skipsUnread
+        ? findHighestStored(copies, latest.highestPassed)
+        : latest.highestPassed;
+      if (highestPassed === latest.highestPassed) continue;
+      // A further attempt to subscribe skips what has been stored since, for the same reason but at its own time.
+      const later = jobs.getMark(jobs.addMark('skipped', queue, timeUs, latest.mark.cause))!;
+      resumptions.push({ highestPassed, highestReceived, mark: later });
     }
   });
 }
@@ -385,6 +391,10 @@ function findHighestStored({ publisher, flags }: CopyAccount, lowest: number): n
 function watchEnds(journal: Journal, jobs: JobAccounts, history: History): void {
   const { records, removals } = history;
   const getReason = (book: JobBook, sequence: number) => jobs.getMark(book.marks.get(sequence))?.reason;
+  const purgedLetters = new Map<
+    string,
+    { book: JobBook; queue: number; cause: JobMark['cause'] | undefined }
+  >();
 
   journal.on(messages.copyEnded, (record) => {
     const { sequence } = record;
@@ -395,6 +405,16 @@ function watchEnds(journal: Journal, jobs: JobAccounts, history: History): void 
     const isExplained = recordedReason === 'dead_letter_unroutable' || recordedReason === 'dead_letter_cycle';
     const cause = how === 'purged' ? removals.findPurgeCause(record.queue) : null;
     if (how !== 'dead_lettered' || !isExplained) setMark(jobs, book, record, how, cause);
+    if (how === 'purged' && hasFlag(book.flags.get(sequence), JobFlag.kept))
+      purgedLetters.set(`${record.publisher} ${sequence}`, { book, queue: record.queue, cause });
+  });
+
+  // A dead letter that was already on its way can outlive the purge, and then ends where and when it arrives.
+  journal.on(messages.copyStored, ({ timeUs, publisher, sequence, queue }) => {
+    const letter = purgedLetters.size === 0 ? undefined : purgedLetters.get(`${publisher} ${sequence}`);
+    if (letter === undefined || letter.queue === queue) return;
+    purgedLetters.delete(`${publisher} ${sequence}`);
+    setMark(jobs, letter.book, { timeUs, publisher, sequence, queue: letter.queue }, 'purged', letter.cause);
   });
 
   journal.on(messages.deadLetterKept, (record) => {

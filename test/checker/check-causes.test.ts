@@ -1,0 +1,59 @@
+// The answer checker holds the cause and the time of each damaged message against that message's trace.
+import { describe, expect, test } from 'vitest';
+import { checkCauses } from '../../bench/checker/check-causes.ts';
+import { RunRecording } from '../../bench/checker/recording.ts';
+import type { OutcomeRow } from '../../sim/analysis/result/outcome-rows.ts';
+import { loadText } from '../simulation.ts';
+
+function record(text: string) {
+  const recording = new RunRecording(loadText('depot.yaml', `name: depot\n${text}`)[0]!);
+  const rows = [...recording.run.outcomes];
+  /** The kinds of violations if the rows with this cause said something else. */
+  const judge = (cause: string, change: Partial<OutcomeRow>): readonly string[] => {
+    const own = rows.filter((row) => row.cause === cause);
+    expect(own).not.toEqual([]);
+    return checkCauses(
+      recording,
+      own.map((row) => ({ ...row, ...change })),
+    ).map(({ kind }) => kind);
+  };
+  return { recording, rows, judge };
+}
+
+describe('automatic acknowledgements into a split-brain', () => {
+  const { recording, rows, judge } = record(`rabbitmq: "3.12"
+nodes: [oak, elm, ash]
+cluster_partition_handling: autoheal
+net_ticktime: 8s
+queues: [{ name: orders, declare_on: oak }]
+policies: [{ name: ha, pattern: orders, definition: { ha-mode: all } }]
+workloads:
+  - { name: till, publish: { routing_key: orders, via: oak, rate: 1/s, stop: 20s, confirms: true } }
+  - { name: packer, consume: { queue: orders, via: ash, ack: auto } }
+chaos: [{ at: 3s, partition: [oak], for: 20s }]`);
+
+  test('agree with their traces', () => expect(checkCauses(recording)).toEqual([]));
+
+  test('cannot be put down to autoheal, nor dated by it', () => {
+    const { at_s: healed } = rows.find(({ cause }) => cause === 'autoheal')!;
+    expect(judge('auto_acked', { cause: 'autoheal', at_s: healed })).toEqual(['cause differs from trace']);
+    expect(judge('auto_acked', { at_s: healed })).toEqual(['time differs from trace']);
+  });
+
+  test('do not explain the messages that were still queued', () => {
+    expect(judge('autoheal', { cause: 'auto_acked' })).toEqual(['cause differs from trace']);
+    expect(judge('autoheal', { at_s: 3 })).toEqual(['time differs from trace']);
+  });
+});
+
+test('a duplicate needs the record of its cause, and the time of a later delivery', () => {
+  const { recording, judge } = record(`nodes: [oak]
+queues: [{ name: orders }]
+workloads:
+  - { name: till, publish: { routing_key: orders, messages: 3, confirms: true } }
+  - { name: packer, consume: { queue: orders, client: java, prefetch: 3, processing_time: 4s } }
+chaos: [{ at: 3s, reset_client: packer }]`);
+  expect(checkCauses(recording)).toEqual([]);
+  expect(judge('channel_lost', { cause: 'published_again' })).toEqual(['cause differs from trace']);
+  expect(judge('channel_lost', { at_s: 0 })).toEqual(['time differs from trace']);
+});
