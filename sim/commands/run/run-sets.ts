@@ -213,14 +213,14 @@ export class SetRunner {
   private async searchFix(
     { run, findings }: InvestigatedRun,
     plan: SeedSet['plan'],
-    listeners: Pick<AddFixOptions, 'onRecovery' | 'onCancelled'> = {},
+    options: Pick<AddFixOptions, 'onRecovery' | 'onCancelled' | 'variationsMax'>,
   ): Promise<FurtherFindings> {
     const { goal } = this.answers;
     const madeTrials = this.answers.recallTrials(plan, run.result.seed);
     const search = await searchForFix(applyFindings(run, findings), plan, this.session, {
       goal,
       madeTrials,
-      ...listeners,
+      ...options,
       onBrokenTrial: (trial) => void (this.brokenTrial = trial),
     });
     if (goal !== 'hardening') this.answers.keepTrials(plan, run.result.seed, madeTrials);
@@ -288,11 +288,11 @@ export class SetRunner {
     set.worstAnswer = (yield* this.adviseOnWorstRun(set)) ?? set.worstAnswer;
   }
 
-  /** Null if no run of the set ended. */
-  async *adviseOnWorstRun({
-    plan,
-    worstSeed: seed,
-  }: Pick<SeedSet, 'plan' | 'worstSeed'>): AsyncFeature<RunAnswer | null> {
+  /** Null if no run of the set ended. `variationsMax` limits the other seeds and lengths that the search tries. */
+  async *adviseOnWorstRun(
+    { plan, worstSeed: seed }: Pick<SeedSet, 'plan' | 'worstSeed'>,
+    variationsMax?: number,
+  ): AsyncFeature<RunAnswer | null> {
     if (seed === null) return null;
     const known = this.answers.recall('fixed', plan, seed);
     if (known !== null) return describeRun(known.run, known.findings).result.answer;
@@ -302,7 +302,7 @@ export class SetRunner {
       .then(dropHistory);
     const run = plan.rejudge?.(ended) ?? ended;
     const blame = yield* findBlame(plan.scenario, run);
-    const { search } = await this.searchFix({ run, findings: { blame } }, plan);
+    const { search } = await this.searchFix({ run, findings: { blame } }, plan, { variationsMax });
     return describeRun(run, { blame, search }).result.answer;
   }
 }

@@ -42,6 +42,8 @@ interface RankedMatrix {
 
 type RunToFix = Pick<SeedSet, 'plan' | 'worstSeed'> & { readonly name?: string };
 
+/** The map has run the other lengths and seeds as written, and runs them with the fix, so the search needs few. */
+const VARIATIONS_BESIDE_MAP = 2;
 /** The written fault has the written traffic, so the fix repeats it with no more seeds than this. */
 const WRITTEN_SEEDS_MAX = 5;
 
@@ -88,7 +90,7 @@ async function* addFixRow(
   toFix: RunToFix,
 ): AsyncFeature<SweepFindings> {
   const withoutFix = { mapped: ranking.mapped };
-  const answer = yield* adviser.adviseOnWorstRun(toFix);
+  const answer = yield* adviser.adviseOnWorstRun(toFix, sampled === null ? undefined : VARIATIONS_BESIDE_MAP);
   const weighed = answer && weighFix(ranking, best.plan.scenario, answer.do_this);
   if (answer === null || weighed === null) return withoutFix;
 
