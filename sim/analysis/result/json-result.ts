@@ -136,6 +136,8 @@ export interface JsonAnswer {
 export interface JsonLengthMap extends Omit<LengthMap, 'rows' | 'placements'> {
   readonly rows: readonly (Omit<LengthRow, 'cells'> & {
     readonly cells: readonly (JsonLengthCell | null)[];
+    /** The indexes of the cells that are null because the configuration could no longer win. */
+    readonly not_run: readonly number[];
   })[];
   readonly placements?: readonly (JsonLengthMap & { readonly weakRow: number })[];
 }

@@ -41,7 +41,7 @@ export function describeMapLead({ map, contenders }: MappedFacts, winner: number
     return `In ${describeMapLengths(map)}, ${own.name} (${ours}) beats ${rival.name} (${theirs}).`;
   const { seconds, hasLightTraffic } = findLongestColumn(map);
   const fault = describeFaultLengths(map.fault, [seconds!]) + (hasLightTraffic ? ' with light traffic' : '');
-  const where = isByPlacement ? ', in the placements that decide' : '';
+  const where = isByPlacement ? ', with the fault on the worst node' : '';
   return `In ${fault}${where}, ${describeLead(own, rival, countUnfinishedRuns(rival) > 0)}`;
 }
 
@@ -55,7 +55,10 @@ export function describeMapChoice(map: LengthMap, choice: Recommendation): strin
   const loss = common && COMMON_LOSSES[common];
   if (choice.losers.length === 0)
     return `No configuration is clearly better${loss ? `, and each can ${loss}` : ` in ${describeMapLengths(selectRanked(map))}`}.`;
-  const traffic = findLongestColumn(map).hasLightTraffic ? ', with light traffic' : '';
+  const share = findLongestColumn(map).hasLightTraffic ? 'mostly' : 'partly';
+  const traffic = map.columns.some(({ hasLightTraffic }) => hasLightTraffic)
+    ? `, ${share} with light traffic`
+    : '';
   if (isCleanRow(best))
     return `Use ${best.name}: nothing was lost or stuck in ${describeMapLengths(map)}${traffic}.`;
   return `Use ${best.name}, but ${loss ? `every configuration can ${loss}` : describeMapRisk(worst, best)}.`;

@@ -16,7 +16,16 @@ import { explainMapWord, formatMapCell, MAP_OUTCOMES } from './map-outcomes.ts';
 /** The worst first. The word replaces an outage without an end, and `!` follows any other outage. */
 const ENDINGS = ['down', 'partitioned', 'stuck', 'stalled'] as const satisfies readonly MapOutcome[];
 
-function findEnding(scorecard: AnyScorecard): MapOutcome | undefined {
+type MapEnding = (typeof ENDINGS)[number];
+
+const ENDING_CLAUSES: Readonly<Record<MapEnding, string>> = {
+  down: 'a node or queue stays down',
+  partitioned: 'the cluster stays partitioned',
+  stuck: 'messages stay stuck',
+  stalled: 'a client does not recover',
+};
+
+function findEnding(scorecard: AnyScorecard): MapEnding | undefined {
   return ENDINGS.find((each) => readMapOutcome(each, scorecard));
 }
 
@@ -47,16 +56,16 @@ function isEndless({ outage }: AnyScorecard): boolean {
 export function listFigureNotes(rows: readonly LengthRow[]): readonly string[] {
   const scorecards = rows.flatMap(({ cells }) => cells.flatMap((cell) => cell?.scorecard ?? []));
   const shown = listShownOutcomes(rows);
-  const listEndings = (some: readonly AnyScorecard[]): readonly MapOutcome[] =>
+  const listEndings = (some: readonly AnyScorecard[]): readonly MapEnding[] =>
     ENDINGS.filter((ending) => some.some((each) => findEnding(each) === ending));
   const marked = listEndings(scorecards.filter((each) => !isEndless(each))).map(
-    (each) => MAP_OUTCOMES[each].meaning,
+    (each) => ENDING_CLAUSES[each],
   );
   return [
     scorecards.some(({ unconfirmed }) => unconfirmed > 0) && '+ further messages unconfirmed.',
     shown.includes('at_stake') && `At risk: ${MAP_OUTCOMES.at_stake.meaning}.`,
     ...listEndings(scorecards.filter(isEndless)).map(explainMapWord),
-    marked.length > 0 && `! ${marked.join(', or ')} after that outage.`,
+    marked.length > 0 && `!: after that outage, ${marked.join(', or ')}.`,
     rows.some(({ cells }) => cells.includes(null)) && explainMapWord('unknown'),
     shown.includes('not_run') && explainMapWord('not_run'),
   ].filter((text): text is string => Boolean(text));

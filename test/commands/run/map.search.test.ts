@@ -52,11 +52,11 @@ test('a written fault that alone outlasts a TTL does not rank, but gets a caveat
   expect(caveats).toContainEqual(expect.stringContaining('x-message-ttl 900000 did better'));
 });
 
-test('the written and the longest fault have the written traffic, even if shorter ones are light', async () => {
+test('a limit that only the written length reaches keeps the written traffic in every cell', async () => {
   const file = writeScenario('6m', 'x-max-length: [500, 900]');
   const longer = fileWith('longer.yaml', readFileSync(file, 'utf8').replace('stop: 20s', 'stop: 6m'));
   const { columns, rows } = await mapFile(longer);
-  expect(columns.map(({ hasLightTraffic }) => hasLightTraffic)).toEqual([true, false, false]);
+  expect(columns.map(({ hasLightTraffic }) => hasLightTraffic)).toEqual([false, false, false]);
   expect(rows.slice(0, 2).map(({ cells }) => classifyMapCell(cells.at(-1)))).toEqual(['dropped', 'clean']);
 });
 

@@ -53,6 +53,14 @@ test('a cell never hides a worse kind of outcome than its run has', () => {
   expect(selectShownFigures(cell)!.scorecard.lost).toBe(3);
 });
 
+test('in JSON, a cell that was not run differs from one whose runs could not be made', () => {
+  const names = { name: 'ignore', label: 'ignore', isFix: false };
+  const rows = [buildMapRow(names, [{ runs: [], seeds: 2, worst: null }, undefined])];
+  const map = { fault: 'partition', columns: [COLUMN, COLUMN], rows };
+  const { length_map: written } = writeAnswer({ ...sampleSweep().answer, length_map: map });
+  expect(written!.rows[0]).toMatchObject({ cells: [null, null], not_run: [1] });
+});
+
 test('in JSON, a cell has the scorecard of all seeds and the command of the worst', () => {
   const rows = [buildRow(createRuns({ stuck: 163 }, { lost: 76 }))];
   const map = { fault: 'partition', columns: [COLUMN], rows };

@@ -9,6 +9,7 @@ import { listBetterAsWritten } from '../../../analysis/sweep/judge-choice.ts';
 import type { RankedRun } from '../../../analysis/sweep/ranked-run.ts';
 import { recommend } from '../../../analysis/sweep/recommendation.ts';
 import type { SweepCell } from '../../../analysis/sweep/sweep.ts';
+import { hasReachableLimit } from '../../../fixes/trials/lighter-load.ts';
 import type { Rounds } from '../../../runner/rounds.ts';
 import type { SetRunner } from '../run-sets.ts';
 import type { SeedSet } from '../seed-set.ts';
@@ -59,8 +60,11 @@ function* startGrid(
   const plans = sets.map(({ plan }) => plan);
   const scenarios = plans.map(({ scenario }) => scenario);
   const rates = scenarios.map(listRates);
-  // A matrix that varies the rate asks about those rates.
-  const canLighten = new Set(rates.map(String)).size === 1 && lightenTraffic(scenarios[0]!).length > 0;
+  // A matrix that varies the rate asks about those rates, and light traffic would not fill a queue or a disk.
+  const canLighten =
+    new Set(rates.map(String)).size === 1 &&
+    lightenTraffic(scenarios[0]!).length > 0 &&
+    !scenarios.some(hasReachableLimit);
   const columns = canLighten
     ? (planColumns(scenarios, 'all_but_longest', seeds) ?? planColumns(scenarios, 'all', seeds))
     : planColumns(scenarios, 'none', seeds);

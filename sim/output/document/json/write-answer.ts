@@ -89,6 +89,7 @@ function writeLengthMap({ placements, ...map }: LengthMap): JsonLengthMap {
     rows: map.rows.map((row) => ({
       ...row,
       cells: row.cells.map((cell) => (cell ? writeLengthCell(cell) : null)),
+      not_run: [...row.cells.keys()].filter((nth) => row.cells[nth] === undefined),
     })),
     ...(placements && {
       placements: placements.map(({ changesChoice: _changesChoice, ...moved }) => ({
