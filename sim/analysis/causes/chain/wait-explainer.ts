@@ -108,12 +108,18 @@ function joinAttempts(pieces: readonly ResolvedPiece[]): readonly ResolvedPiece[
     const own = piece.ending?.series;
     // The last attempt of a series succeeds if the partition heals meanwhile.
     const isLast = pieces[nth - 2]?.ending?.series !== undefined && piece.ending?.kind === 'partition_ended';
-    if (series === undefined || (own === undefined && !isLast)) {
+    // Attempts that time out together, such as those to two peers, are one round.
+    if (series === undefined || (own === undefined && !isLast) || follows(piece.untilUs, piece.fromUs)) {
       joined.push(piece);
       continue;
     }
-    const isOver = isLast || own!.untilUs <= piece.untilUs + SHORT_WAIT_US;
-    joined.push({ ...piece, fromUs: joined.pop()!.fromUs, ending: isOver ? series.ending : undefined });
+    const before = joined.pop()!;
+    if (isLast || own!.untilUs <= piece.untilUs + SHORT_WAIT_US)
+      joined.push({ ...piece, fromUs: before.fromUs, ending: series.ending });
+    // If the work resumed while the peer was still away, it had waited for this attempt to fail.
+    else if (follows(pieces.at(-1)!.untilUs, piece.untilUs))
+      joined.push({ ...before, ending: undefined }, piece);
+    else joined.push({ ...piece, fromUs: before.fromUs, ending: undefined });
   }
   return joined;
 }
