@@ -39,13 +39,14 @@ function formatMessages(scorecard: AnyScorecard): string {
   return formatScorecardCell([scorecard], 'lost').text + more;
 }
 
-export function formatCellFigures(cell: ScoredCell): string {
+/** `isTight` leaves out the spaces around the slash, for a map that is otherwise too wide. */
+export function formatCellFigures(cell: ScoredCell, isTight = false): string {
   if (!cell) return formatMapCell(cell);
   const { scorecard } = cell;
   const ending = findEnding(scorecard);
   const outage = formatScorecardCell([scorecard], 'outage', (seconds) => formatLength(Math.round(seconds)));
   const ofOutage = isEndless(scorecard) ? MAP_OUTCOMES[ending!].word : outage.text + (ending ? '!' : '');
-  return `${formatMessages(scorecard)} / ${ofOutage}`;
+  return [formatMessages(scorecard), ofOutage].join(isTight ? '/' : ' / ');
 }
 
 function isEndless({ outage }: AnyScorecard): boolean {

@@ -169,6 +169,14 @@ test('a map that is too wide joins lengths with the same outcome, and keeps thei
   );
 });
 
+test('a map that is a little too wide stays one table', () => {
+  const map = mapLosses('pause_minority, 60s', [0, 900, 0, 100, 0, 300]);
+  const rows = ['a', 'b', 'c', 'd'].map((name) => ({ ...map.rows[0]!, label: `${name} pause_minority` }));
+  const out = printMap({ ...map, rows: [...map.rows, ...rows] });
+  expect(out.match(/Partition of/g)).toHaveLength(1);
+  expect(out).toContain(' 900/');
+});
+
 test('a cell that was not run is never joined with a clean one, or shown as one', () => {
   const map = mapLosses('autoheal', [0, 0, 7]);
   const [row] = map.rows;

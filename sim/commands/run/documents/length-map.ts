@@ -98,10 +98,17 @@ function mergeCells({ cells }: LengthRow, span: LengthSpan): ScoredCell {
 }
 
 /** The texts of the table: the headings, and then a line for each configuration. */
-function listLines(map: LengthMap, spans: readonly LengthSpan[]): readonly (readonly string[])[] {
+function listLines(
+  map: LengthMap,
+  spans: readonly LengthSpan[],
+  isTight: boolean,
+): readonly (readonly string[])[] {
   return [
     [formatCorner(map), ...spans.map((span) => formatSpan(map, span))],
-    ...map.rows.map((row) => [row.label, ...spans.map((span) => formatCellFigures(mergeCells(row, span)))]),
+    ...map.rows.map((row) => [
+      row.label,
+      ...spans.map((span) => formatCellFigures(mergeCells(row, span), isTight)),
+    ]),
   ];
 }
 
@@ -110,8 +117,12 @@ function measureLongest(texts: readonly string[]): number {
 }
 
 /** Whether the table fits a terminal with a line for each configuration, or else with one for each length. */
-function chooseLayout(map: LengthMap, spans: readonly LengthSpan[]): 'by_configuration' | 'by_length' | null {
-  const lines = listLines(map, spans);
+function chooseLayout(
+  map: LengthMap,
+  spans: readonly LengthSpan[],
+  isTight = false,
+): 'by_configuration' | 'by_length' | null {
+  const lines = listLines(map, spans, isTight);
   const columns = lines[0]!.map((_, nth) => lines.map((line) => line[nth]!));
   const fits = (texts: typeof lines): boolean =>
     texts.reduce((sum, each) => sum + measureLongest(each), 0) <= LINE_COLUMNS;
@@ -147,9 +158,10 @@ function tabulateMap(map: LengthMap, spans: readonly LengthSpan[], taken: readon
     ([nth, { isFix }]) => nth < CONFIGURATIONS_MAX || taken.includes(nth) || isFix,
   );
   const headings = spans.map((span) => formatSpan(map, span));
+  const isTight = chooseLayout(map, spans) === null;
   const describeCell = (row: LengthRow, span: LengthSpan): Inline => {
     const cell = mergeCells(row, span);
-    return [tint(MAP_TONES[classifyMapCell(cell)], formatCellFigures(cell))];
+    return [tint(MAP_TONES[classifyMapCell(cell)], formatCellFigures(cell, isTight))];
   };
   const mark = (nth: number): string => (taken.includes(nth) ? `> ${rows[nth]!.label}` : rows[nth]!.label);
   const byLength: TableBlock = {
@@ -161,7 +173,7 @@ function tabulateMap(map: LengthMap, spans: readonly LengthSpan[], taken: readon
       cells: [headings[nth]!, ...shown.map(([, row]) => describeCell(row, span))],
     })),
   };
-  const layout = chooseLayout(map, spans);
+  const layout = chooseLayout(map, spans, isTight);
   // A terminal continues a table that fits in neither layout below, and marks no rows of such a table itself.
   const isContinued = layout === null;
   return [

@@ -20,7 +20,7 @@ export interface SampledMatrix {
 }
 
 /** The samples of the fix in each placement, one for each of `listMapColumns`. */
-export type FixSamples = ReadonlyMap<LengthGrid, readonly LengthSample[]>;
+type FixSamples = ReadonlyMap<LengthGrid, readonly LengthSample[]>;
 
 export function listRankedGrids({ grid, moved }: SampledMatrix): readonly LengthGrid[] {
   return [grid, ...moved.filter(({ changesChoice }) => changesChoice).map((each) => each.grid)];
