@@ -29,7 +29,7 @@ const KEYWORDS: readonly (readonly [RegExp, ...TimeKind[]])[] = [
   [/wait|stall/, ...waitKinds, 'fault'],
   [/\blink .* was down/, 'fault'],
   [/unavailable|\bdown\b/, ...ANY_OUTAGE],
-  [/partition|frozen|suspended|disk space|low on memory|slow/, 'fault'],
+  [/partition|frozen|suspended|disk space|memory high watermark|slow/, 'fault'],
   [/power|killed|reach|stopped|alarm|delay/, 'fault', 'outage', 'setting'],
 ];
 

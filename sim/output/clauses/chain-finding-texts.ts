@@ -103,6 +103,8 @@ export const describeChainFinding = createDescriber<ChainFindingSubjects>({
     `Messages for ${nameConsumers(consumers)} found no route to queue "${queue}"`,
   routedWhileDeleted: (queue, consumers) =>
     `${consumers.length === 0 ? 'Messages' : `Messages for ${nameConsumers(consumers)}`} missed queue "${queue}" while it did not exist`,
+  redeclaredUnbound: (queue, consumers) =>
+    `Queue "${queue}" was declared again without its binding, so messages${consumers.length === 0 ? '' : ` for ${nameConsumers(consumers)}`} were not routed to it`,
   deletedOnArrival: (queue) => `Queue "${queue}" was deleted just as these messages were routed to it`,
   linkJumped: (link, stream, hasResumed) =>
     `${capitalise(nameLink(link))} stores no offset, and ${hasResumed ? 'resumed' : 'began to read'} stream "${stream}" after these messages`,

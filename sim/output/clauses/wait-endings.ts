@@ -1,7 +1,7 @@
 /** The words for the end of each part of a wait. They follow its length: `69 s until rabbit3 declared rabbit1 down`. */
 import type { QueueWithType } from '../../analysis/causes/evidence/queue-with-type.ts';
 import { nameLink, nameQueue } from '../words/names.ts';
-import { formatMoment, formatTimes } from '../../text/phrases.ts';
+import { formatCounted, formatMoment, formatTimes } from '../../text/phrases.ts';
 import type {
   ClientEndingKind,
   EndingSubjects,
@@ -135,7 +135,7 @@ const CLIENT_TEXTS: Readonly<
 
 /** The text for an ending. It leaves out the clients in `named`, because a heading has already named them. */
 export function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<string>): string {
-  const { kind, subjects, client, alarm, rounds, before } = ending;
+  const { kind, subjects, client, alarm, rounds, before, heldMessages } = ending;
   const text =
     client === undefined
       ? (TEXTS[kind as keyof EndingSubjects] as (...all: readonly unknown[]) => string)(...subjects)
@@ -145,6 +145,8 @@ export function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<strin
           ending,
         );
   if (rounds !== undefined) return `${text} (${formatTimes(rounds)})`;
+  if (heldMessages !== undefined)
+    return `${text}. Only ${formatCounted(heldMessages, 'message')} ${heldMessages === 1 ? 'was' : 'were'} outstanding, unacknowledged on the dead connection`;
   if (before === undefined) return text;
   return `${text}${kind === 'obstacle' ? ':' : '. Before that:'} ${describeWithoutLead(before)}`;
 }

@@ -329,7 +329,7 @@ function describeHeirs(alike: readonly RunProblem[]): string {
     (name) => !own.has(name),
   );
   if (heirs.length === 0 || alike[0]!.kind !== 'wait') return '';
-  return `, and ${quoteFew(heirs, 'other services')} waited for ${alike.length > 1 ? 'them' : 'it'}`;
+  return `, and ${quoteFew(heirs, 'other services')} waited for ${alike.length > 1 ? 'their' : 'its'} messages`;
 }
 
 /** Words one gain or cost. The changes in `alike` have the same wording, and all shrink or all grow. */

@@ -49,7 +49,12 @@ export type WhyAnswer = Pick<RunAnswer, 'why' | 'chain' | 'is_uneventful'> &
 const CAUSES_MAX = 3;
 const FAULT_LINES_MAX = 2;
 /** Endings that only say when a wait was over. A wait with no others also needs its cause, to say what was down. */
-const BARE_ENDINGS: ReadonlySet<string> = new Set(['partition_ended', 'fault_ended', 'unknown']);
+const BARE_ENDINGS: ReadonlySet<string> = new Set([
+  'partition_ended',
+  'autoheal_restart',
+  'fault_ended',
+  'unknown',
+]);
 
 /** Builds the headline's block and about `most` others. `isSystem` is true with several subscribers. */
 export function arrangeWhy(

@@ -135,7 +135,8 @@ function describeInPastTense(task: Exclude<KubectlTask, { kind: 'none' }>): stri
   }
   switch (task.kind) {
     case 'delete_pods':
-      return task.pods === 'all' ? 'All pods were deleted' : `${were(task.pods)} deleted`;
+      if (task.pods === 'all') return 'All pods were deleted';
+      return `${task.pods.length > NAMES_MAX ? '' : chooseVerb(task.pods, 'Pod ', 'Pods ')}${were(task.pods, 'pods')} deleted`;
     case 'delete_claims':
       return `The ${chooseVerb(task.pods, 'PersistentVolumeClaim', 'PersistentVolumeClaims')} of ${joinNames(task.pods)} ${chooseVerb(task.pods, 'was', 'were')} deleted`;
     case 'restart':

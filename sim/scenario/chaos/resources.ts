@@ -71,9 +71,9 @@ const fillMemory = defineVerb('fill_memory', {
   describe: ({ nodes }) => ({
     began: `fill the memory of ${joinWithCommas(nodes)}`,
     ended: `the memory of ${joinWithCommas(nodes)} has room again`,
-    past: `${were(nodes)} low on memory`,
+    past: `${were(nodes)} above the memory high watermark`,
     subjects: nodes,
-    now: `${joinNames(nodes)} ${chooseVerb(nodes, 'is', 'are')} low on memory`,
+    now: `${joinNames(nodes)} ${chooseVerb(nodes, 'is', 'are')} above the memory high watermark`,
   }),
   begin({ nodes }, target, step) {
     for (const node of nodes) target.simulatedNode(node).fillMemory(true);

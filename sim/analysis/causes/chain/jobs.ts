@@ -46,6 +46,8 @@ export interface JobLeads extends PublisherLeads {
   readonly cause?: LoggedRecord | undefined;
   /** The messages of the jobs, if they are known. */
   readonly affected?: MessageSet | undefined;
+  /** For unroutable jobs: when the last of their messages was published; -1 if that is not known. */
+  readonly lastSentUs?: number | undefined;
   readonly lineageBreak?: LineageBreak | undefined;
   /** True if their queue redelivers its backlog only because the consumers take so long to work it off. */
   readonly isOnlySlow?: boolean | undefined;
@@ -112,7 +114,7 @@ export class JobTracer {
         return explainUnconsumed(group);
       case 'unroutable':
       case 'returned':
-        return explainMissingRoute(this.history, group);
+        return explainMissingRoute(this.history, group, leads.lastSentUs);
       case 'unattended':
         return createOrigin(group, conclude('stoppedConsumers', consumers), {
           written: listKeys(consumers, ['stop']),

@@ -232,6 +232,10 @@ export function traceJobs(facts: TracingFacts, part: ProblemPart): TracedProblem
   const leads: JobLeads = {
     ...explainer?.findLeads(group, facts.workSources?.get(group)),
     affected: facts.workSources?.get(group)?.messages,
+    lastSentUs: (group.reason === 'unroutable' ? facts.workSources?.get(group) : undefined)?.ranges.reduce(
+      (lastUs, { publisher, to }) => Math.max(lastUs, publisher.sendTimes.of(to - 1)),
+      -1,
+    ),
     isOnlySlow: facts.slowQueues?.has(group.queue),
     targets: group.publishers.flatMap((name) => facts.queuesByPublisher?.get(name) ?? []),
   };

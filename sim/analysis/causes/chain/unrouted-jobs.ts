@@ -2,6 +2,7 @@
 import { SECOND_US } from '../../../time.ts';
 import { unroutable } from '../../../world/records/messages.ts';
 import type { History } from '../../facts/cluster/history.ts';
+import { SHORT_WAIT_US } from '../../facts/messages/accounts.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { findRecords } from '../evidence/trace.ts';
 import { createOrigin, listKeys } from './conclusions.ts';
@@ -9,9 +10,11 @@ import type { Explanation } from '../evidence/explanation.ts';
 import { conclude } from '../evidence/chain-finding.ts';
 import { findMissingRoute } from '../evidence/missing-route.ts';
 
-export function explainMissingRoute(history: History, group: JobGroup): Explanation {
+export function explainMissingRoute(history: History, group: JobGroup, lastSentUs = -1): Explanation {
   const isOfSubscriber = group.reason === 'unroutable' && group.queue !== '';
-  return isOfSubscriber ? explainMissedSubscriber(history, group) : explainUnroutable(history, group);
+  return isOfSubscriber
+    ? explainMissedSubscriber(history, group, lastSentUs)
+    : explainUnroutable(history, group);
 }
 
 /** Explains messages that reached no queue at all. Their records name the queue that they used to reach. */
@@ -34,7 +37,7 @@ function explainUnroutable(history: History, group: JobGroup): Explanation {
 }
 
 /** Other subscribers may have got these messages, and then no record says that this queue did not. */
-function explainMissedSubscriber(history: History, group: JobGroup): Explanation {
+function explainMissedSubscriber(history: History, group: JobGroup, lastSentUs: number): Explanation {
   const { queue, consumers, from } = group;
   const untilUs = (from + 1) * SECOND_US;
   const deletion = history.queue(queue).findDeletion(untilUs);
@@ -63,8 +66,27 @@ function explainMissedSubscriber(history: History, group: JobGroup): Explanation
     return createOrigin(group, finding, { written: listKeys(consumers, ['start']) });
   }
 
-  return createOrigin(group, conclude('routedWhileDeleted', queue, consumers), {
+  const kind = wasMissedAfterRedeclaration(history, queue, deletedUs, lastSentUs)
+    ? 'redeclaredUnbound'
+    : 'routedWhileDeleted';
+  return createOrigin(group, conclude(kind, queue, consumers), {
     causes: findRecords(history, deletion.number),
     written: listKeys(consumers, ['declare.exclusive', 'declare.auto_delete', 'clean_session']),
   });
+}
+
+/**
+ * True if messages still missed the queue after it had been declared again, so that only its binding was missing. A
+ * client gets a moment to bind the queue that it has declared.
+ */
+function wasMissedAfterRedeclaration(
+  history: History,
+  queue: string,
+  deletedUs: number,
+  lastSentUs: number,
+): boolean {
+  const { claimants } = history.queue(queue).replicas;
+  return claimants
+    .at(lastSentUs)
+    .some(({ fromUs }) => fromUs > deletedUs && fromUs + SHORT_WAIT_US < lastSentUs);
 }

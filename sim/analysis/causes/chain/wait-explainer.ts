@@ -41,7 +41,7 @@ export class WaitExplainer {
         reason: getOrInsert(resolved, reason, () => this.resolve(reason)),
       };
     });
-    return joinAttempts(pieces.flatMap((piece) => this.splitAtFreeze(piece)));
+    return dropIdleAttempts(joinAttempts(pieces.flatMap((piece) => this.splitAtFreeze(piece))));
   }
 
   explain(period: HeldPeriod): Reason | null {
@@ -122,6 +122,18 @@ function joinAttempts(pieces: readonly ResolvedPiece[]): readonly ResolvedPiece[
     else joined.push({ ...piece, fromUs: before.fromUs, ending: undefined });
   }
   return joined;
+}
+
+/** A node's failed attempt to connect has freed nothing if the next obstacle was already there and lasted long. */
+function dropIdleAttempts(pieces: readonly ResolvedPiece[]): readonly ResolvedPiece[] {
+  return pieces.map((piece, nth) => {
+    const next = pieces[nth + 1];
+    if (piece.ending?.kind !== 'net_setup_timeout' || !next?.reason) return piece;
+    const wasThere = ({ fromUs, untilUs }: Span): boolean =>
+      fromUs < piece.untilUs - SHORT_WAIT_US && untilUs >= piece.untilUs + LONG_WAIT_US;
+    const isIdle = next.path.every(({ obstacle }) => obstacle.spans.some(wasThere));
+    return isIdle ? { ...piece, ending: undefined } : piece;
+  });
 }
 
 /**

@@ -53,6 +53,7 @@ export interface ChainFindingSubjects {
   unboundAfterOutage: [queue: string];
   neverRouted: [queue: string, consumers: NameList];
   routedWhileDeleted: [queue: string, consumers: NameList];
+  redeclaredUnbound: [queue: string, consumers: NameList];
   deletedOnArrival: [queue: string];
   linkJumped: [link: string, stream: string, hasResumed: boolean];
 

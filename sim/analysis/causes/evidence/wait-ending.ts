@@ -110,6 +110,8 @@ export interface WaitEnding {
   readonly isPlanned?: boolean;
   /** The number of rounds, such as attempts to connect, if this ends the last of several. */
   readonly rounds?: number;
+  /** For `broker_timeout`: how many messages the dead connection held, if the queue had no others to deliver. */
+  readonly heldMessages?: number;
   /** For `client_frozen` and `obstacle`: what the work had waited for until then. */
   readonly before?: Reason;
   /** For `net_setup_timeout`: how and when the absence ends for which such attempts are repeated. */

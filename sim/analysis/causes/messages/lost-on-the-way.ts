@@ -7,6 +7,7 @@ import { closeMissed } from '../../../world/records/messages.ts';
 import { hasFlag } from '../../facts/messages/flags.ts';
 import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
+import { separates } from '../../facts/cluster/separations.ts';
 import { indexByKind } from './cause.ts';
 import {
   type LostCase,
@@ -28,6 +29,7 @@ import {
   citedOr,
   atEnd,
   gone,
+  findHomeNode,
 } from './lost-case.ts';
 import { asUnroutable } from './lost-unroutable.ts';
 
@@ -117,6 +119,24 @@ const whenConnectionEnded = ({ decision, history, publisher }: LostCase): Decisi
 
 const isMirrored: Test = ({ queue }) => queue?.mirrored === true;
 const isAlone: Test = ({ queue }) => queue?.type === 'classic' && !queue.mirrored;
+
+const findLossOfHome = (message: LostCase) =>
+  message.history.peers.behindSend(findHomeNode(message), message.decision!.node, message.decision!.timeUs);
+
+/**
+ * True if a partition had cut the publisher's node off from the queue's node before the queue went down, and still did
+ * at the nack. The message could not have reached a running queue either.
+ */
+const wasCutOffFirst: Test = (message) => {
+  const { history, decision } = message;
+  const { node, timeUs, because } = decision!;
+  const end = history.at(because);
+  if (end?.kind !== 'replica_ended' || (findLossOfHome(message)?.timeUs ?? Infinity) >= end.timeUs)
+    return false;
+  return history.separations.all.some(
+    (cut) => separates(cut, node, end.node) && cut.fromUs < end.timeUs && timeUs <= cut.untilUs,
+  );
+};
 
 /** Causes that several rows have. */
 const shared = indexByKind({
@@ -338,7 +358,7 @@ export const onTheWay: LossCauseRows = [
   {
     kind: 'home_refused',
     identity: ['home', 'node', 'queue'],
-    when: all(refused, isAlone, refusedFor('vm_died', 'shutdown')),
+    when: all(refused, isAlone, refusedFor('vm_died', 'shutdown'), not(wasCutOffFirst)),
     hazard: 'HAZ-48',
     rule: 'MIR-30',
     variant: 'home_went_down',
@@ -346,11 +366,14 @@ export const onTheWay: LossCauseRows = [
   {
     kind: 'home_out_of_reach',
     identity: ['home', 'node', 'queue'],
-    when: all(refused, isAlone, ({ history, decision }) => history.at(decision!.because) === null),
-    at: ({ history, decision, queue }) => ({
-      timeUs: decision!.timeUs,
-      because:
-        history.peers.behindSend(queue!.leader ?? '', decision!.node, decision!.timeUs)?.number ?? NO_RECORD,
+    when: all(
+      refused,
+      isAlone,
+      (message) => message.history.at(message.decision!.because) === null || wasCutOffFirst(message),
+    ),
+    at: (message) => ({
+      timeUs: message.decision!.timeUs,
+      because: findLossOfHome(message)?.number ?? NO_RECORD,
     }),
     hazard: 'HAZ-48',
     rule: 'MIR-30',

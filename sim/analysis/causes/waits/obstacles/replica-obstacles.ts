@@ -373,7 +373,8 @@ export class ReplicaObstacles {
       records.listSeries(copyRequeued),
       (each) => records.read(each, copyRequeued).queue,
     );
-    return (this.requeues.get(queue) ?? []).flatMap((requeue) => {
+    const requeues = this.requeues.get(queue) ?? [];
+    return requeues.flatMap((requeue) => {
       const { timeUs, causes } = requeue;
       if (timeUs < period.fromUs || causes.length === 0) return [];
       const silences = network.listTimeouts(causes[0]!.number, { fromUs: period.fromUs, untilUs: timeUs });
@@ -388,8 +389,16 @@ export class ReplicaObstacles {
         // If the requeue came much later, the span ends with the silence: a lost quorum explains the rest.
         spans: [{ fromUs, untilUs: follows(timeUs, silence.untilUs) ? timeUs : silence.untilUs }],
         explain: () => createReason(history, statement, { fromUs, because: record.causes[0]?.number }),
-        findEnding: (endUs: number) =>
-          follows(endUs, silence.untilUs) ? network.describeSilenceEnd(silence) : undefined,
+        findEnding: (endUs: number) => {
+          const ending = follows(endUs, silence.untilUs) ? network.describeSilenceEnd(silence) : undefined;
+          if (ending?.kind !== 'broker_timeout') return ending;
+          const backlogs = history
+            .queue(queue)
+            .backlogs.between(period.fromUs + SHORT_WAIT_US, endUs - SHORT_WAIT_US);
+          if (backlogs.length > 0) return ending;
+          const held = requeues.filter((each) => follows(each.timeUs, timeUs));
+          return { ...ending, heldMessages: held.reduce((sum, { count }) => sum + count, 0) };
+        },
       };
     });
   }
