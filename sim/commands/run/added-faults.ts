@@ -71,21 +71,30 @@ function createCheck(
   });
 }
 
-/** Runs the grid of a set's only run, and extends the advice of that run to the whole check. */
-export async function* adviseOnWholeCheck(
+/** Runs the grid of a set's only run. */
+export async function* runOwnGrid(
   set: SeedSet,
   run: ScenarioRun,
   session: Session,
   rerun: RunPlan['rerun'],
-): AsyncFeature<{ readonly check: SurvivalCheck; readonly advice: Advice | null }> {
-  const findRisks = await session.loadRules?.();
-  const check = createCheck(set.plan, toSetupEvidence(run), findRisks);
+): AsyncFeature<SurvivalCheck> {
+  const check = createCheck(set.plan, toSetupEvidence(run), await session.loadRules?.());
   yield* runGrids([check], (_, { seed, fault }, file) => rerun(set, seed, file, fault));
+  return check;
+}
+
+/** Extends the advice of a run to the whole check. */
+export async function* adviseOnWholeCheck(
+  check: SurvivalCheck,
+  run: ScenarioRun,
+  session: Session,
+): AsyncFeature<Advice | null> {
+  const findRisks = await session.loadRules?.();
   const { do_this: own } = run.result.answer;
   const { extendFixToGrid } = await loadGridSearch();
   // The `set` of a repair has the steps of a recovery.
   const fix = yield* extendFixToGrid(check, (own?.kind !== 'repair' && own?.set) || [], run, { findRisks });
-  return { check, advice: fix ? extendAdviceToGrid(own, fix) : own };
+  return fix ? extendAdviceToGrid(own, fix) : own;
 }
 
 interface PageRun {

@@ -21,7 +21,8 @@ import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { applyFindings, describeRun, type FurtherFindings } from '../../output/describe-run.ts';
 import { describeWrittenFault } from '../../runs/fault-lengths.ts';
 import type { SurvivalCheck } from '../survival/index.ts';
-import { adviseOnWholeCheck } from './added-faults.ts';
+import { markUnchecked } from '../../output/advice/check-outcome.ts';
+import { adviseOnWholeCheck, runOwnGrid } from './added-faults.ts';
 import { listSettingRisks } from './setting-risks.ts';
 
 /** The events that let the command line print results as they arrive. A listener that throws ends the feature. */
@@ -120,7 +121,7 @@ export class SetRunner {
         }
         note({ settingRisks: await listSettingRisks(run, set.plan.scenario, session) });
         if (remedies) note(await this.findFix(each, set, note));
-        note(yield* this.extendFix(each, set));
+        note(yield* this.extendFix(each, set, note));
         note(await this.surveyQueues(each, set));
       }
     } finally {
@@ -229,17 +230,30 @@ export class SetRunner {
   }
 
   /** With `survives`, the advice and its patch are for the whole check. */
-  private async *extendFix({ run, findings }: InvestigatedRun, set: SeedSet): AsyncFeature<FurtherFindings> {
+  private async *extendFix(
+    { run, findings }: InvestigatedRun,
+    set: SeedSet,
+    onSoFar: (soFar: FurtherFindings) => void,
+  ): AsyncFeature<FurtherFindings> {
     const { answers, session, plan } = this;
     const { verdict, seed } = run.result;
     const hasGrid = set.plan.scenario.expect?.survival !== undefined;
     if (!hasGrid || findings.search === undefined || verdict === 'unknown') return {};
     const known = answers.recall('extended', set.plan, seed);
     if (known !== null) return known.findings;
-    const { check, advice } = yield* adviseOnWholeCheck(set, describeRun(run, findings), session, plan.rerun);
+    const described = describeRun(run, findings);
+    // This advice stays if the search is cancelled, or has an internal error.
+    onSoFar({ gridAdvice: markUnchecked(described.result.answer.do_this) });
+    const check = yield* runOwnGrid(set, described, session, plan.rerun);
     this.grids.set(set, check);
-    answers.keep('extended', set.plan, { run, findings: { gridAdvice: advice } });
-    return { gridAdvice: advice };
+    try {
+      const gridAdvice = yield* adviseOnWholeCheck(check, described, session);
+      answers.keep('extended', set.plan, { run, findings: { gridAdvice } });
+      return { gridAdvice };
+    } catch (error) {
+      await this.reportBrokenSearch(error, seed, set);
+      return {};
+    }
   }
 
   private async surveyQueues({ run, findings }: InvestigatedRun, set: SeedSet): Promise<FurtherFindings> {
@@ -261,22 +275,26 @@ export class SetRunner {
     set: SeedSet,
     find: () => Promise<FurtherFindings>,
   ): Promise<FurtherFindings> {
-    const { listener, session } = this;
     try {
       return await find();
     } catch (error) {
-      session.signal.throwIfAborted();
-      const { brokenTrial: trial } = this;
-      this.brokenTrial = null;
-      const { formatTrialCommand } = await import('./trial-command.ts');
-      const rerun = (file?: string): string =>
-        (trial && formatTrialCommand(trial, set.plan.scenario, file ?? set.plan.file)) ??
-        this.plan.rerun(set, seed, file);
-      const broken = { error, rerun, text: set.plan.scenario.source.text };
-      this.brokenSearches.push(broken);
-      listener.onBroken?.(broken);
+      await this.reportBrokenSearch(error, seed, set);
       return {};
     }
+  }
+
+  /** Throws if the search has ended because it was cancelled. */
+  private async reportBrokenSearch(error: unknown, seed: number, set: SeedSet): Promise<void> {
+    const { listener, session, brokenTrial: trial } = this;
+    session.signal.throwIfAborted();
+    this.brokenTrial = null;
+    const { formatTrialCommand } = await import('./trial-command.ts');
+    const rerun = (file?: string): string =>
+      (trial && formatTrialCommand(trial, set.plan.scenario, file ?? set.plan.file)) ??
+      this.plan.rerun(set, seed, file);
+    const broken = { error, rerun, text: set.plan.scenario.source.text };
+    this.brokenSearches.push(broken);
+    listener.onBroken?.(broken);
   }
 
   /** Several configurations are compared with each other, so only a single one needs a search. */

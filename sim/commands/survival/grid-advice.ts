@@ -13,7 +13,8 @@ import { joinPresent } from '../../output/words/prose.ts';
 import { cellVerdicts } from './cell-state.ts';
 import { listFailingRisks, listForbiddenGaps } from './coverage.ts';
 import { isAvoidable } from './grid-failures.ts';
-import type { PatchedCheck } from './patched-check.ts';
+import { describeNeed, nameTest } from '../../output/advice/check-outcome.ts';
+import { isPartOfTest, passesTest, type PatchedCheck } from './patched-check.ts';
 import { describeRiskFixes } from './risk-fixes.ts';
 import type { SurvivalCheck } from './survival-check.ts';
 
@@ -22,7 +23,7 @@ const NAMED_CELLS_MAX = 6;
 /** The advice for the grid alone. With `isCoverageCaveat`, its first caveat says how many failed cells it fixes. */
 export function describeGridFix(fix: GridFix, { isCoverageCaveat = false } = {}): Advice {
   if (fix.kind !== 'found')
-    return { sentence: adviseWithoutFix(fix.check), gain: '', price: '', lines: [], command: '' };
+    return { sentence: adviseWithoutFix(fix), gain: '', price: '', lines: [], command: '' };
   const ofFailures = {
     coverage: describeFixedCells(fix),
     isCaveat: isCoverageCaveat && fix.check.failedCells.length > 0,
@@ -34,23 +35,35 @@ export function describeGridFix(fix: GridFix, { isCoverageCaveat = false } = {})
   // The steps quote only one run, so they do not open by saying that the fix fails there.
   return replaceCheck(
     { ...advice, ...(table && { step_table: { ...table, unhelped: undefined } }) },
-    describeFailing(fix.patched) ?? describePassing(fix.patched, fix.advice.choices.length > 0),
+    describeOutcome(fix),
   );
+}
+
+function describeOutcome({ check, patched, withoutChoices }: GridFix & { kind: 'found' }): Advice['check'] {
+  const test = nameTest(check.plan.scenario);
+  if (withoutChoices === undefined) return describeFailing(test, patched) ?? describePassing(test, patched);
+  // An accepting line has to hold for the patch alone.
+  return passesTest(patched)
+    ? describeNeed(test, 'choices')
+    : describeFailing(test, withoutChoices ?? { ...patched, accepting: null });
 }
 
 /** The advice for a run of the scenario as written, whose own search has led to `own`. */
 export function extendAdviceToGrid(own: Advice | null, fix: GridFix): Advice {
+  const test = nameTest(fix.check.plan.scenario);
   if (fix.kind === 'kept') {
     const { check } = own!;
     // A pass also needs the seeds and instants that the search has run.
-    const whole = describeFailing(fix.patched, check) ?? (check && describePassing(fix.patched, false));
+    const whole = describeFailing(test, fix.patched, check) ?? (check && describePassing(test, fix.patched));
     return addRemarks(replaceCheck(own!, whole), describeFixedCells(fix));
   }
   const ofGrid = describeGridFix(fix);
-  if (fix.kind === 'none')
-    return own === null || own.sentence === '' || own.kind === 'no_change'
-      ? ofGrid
-      : { ...own, check: { passes: false, sentence: `"watership test" still fails. ${ofGrid.sentence}` } };
+  if (fix.kind === 'none') {
+    if (own === null || own.sentence === '' || own.kind === 'no_change') return ofGrid;
+    return isPartOfTest(fix.check)
+      ? { ...own, check: { passes: false, sentence: `${test} still fails. ${ofGrid.sentence}` } }
+      : { ...own, caveats: [...(own.caveats ?? []), ofGrid.sentence] };
+  }
   const figures =
     fix.fault === null ? '' : `Unless they name another run, the figures are for the fault ${fix.fault}.`;
   const advice = addRemarks(ofGrid, describeFixedCells(fix), figures);
@@ -67,19 +80,31 @@ function addRemarks(advice: Advice, ...sentences: readonly string[]): Advice {
 export function describeFixedCells(fix: GridFix): string {
   const failed = fix.check.failedCells;
   if (fix.kind === 'none' || failed.length === 0) return '';
-  const open = listOpenCells(fix.patched.check).map(nameCell);
-  const fixed = failed.filter((cell) => !open.includes(nameCell(cell))).length;
+  const countFixed = ({ check }: PatchedCheck): number => {
+    const open = listOpenCells(check);
+    const passing = check.cells.filter((cell) => !open.includes(cell)).map(nameCell);
+    return failed.filter((cell) => passing.includes(nameCell(cell))).length;
+  };
+  const fixed = countFixed(fix.patched);
+  const alone = fix.kind === 'found' ? fix.withoutChoices : undefined;
+  const subject =
+    alone && countFixed(alone) !== fixed ? 'With the values that are yours to choose, this' : 'This';
   const cells = `the ${failed.length === 1 ? 'failed cell' : formatCounted(failed.length, 'failed cell')}`;
-  if (fixed === failed.length) return `This fixes ${cells}.`;
-  return fixed === 0 ? `This does not fix ${cells}.` : `This fixes ${fixed} of ${cells}.`;
+  if (fixed === failed.length) return `${subject} fixes ${cells}.`;
+  return fixed === 0 ? `${subject} does not fix ${cells}.` : `${subject} fixes ${fixed} of ${cells}.`;
 }
 
-function adviseWithoutFix(check: SurvivalCheck): string {
+function adviseWithoutFix(fix: GridFix): string {
+  const { check } = fix;
+  const goal =
+    fix.kind === 'none' && fix.failsOwnRun
+      ? 'both a failed cell and the scenario as written pass'
+      : 'a failed cell passes';
   const isUnfixed = check.failedCells.some(isAvoidable);
   const hazards = isUnfixed ? [] : listHazards(check);
   const release = findRelease(check.plan.scenario);
   return [
-    ...(isUnfixed ? ['No change was found with which a failed cell passes.'] : []),
+    ...(isUnfixed ? [`No change was found with which ${goal}.`] : []),
     ...adviseOnGaps(check),
     ...hazards.map((name) => adviseOnHazard(name, release)),
     ...offerAcceptance(hazards),
@@ -88,7 +113,8 @@ function adviseWithoutFix(check: SurvivalCheck): string {
 
 /** Undefined if the patched file passes. `ofWritten` is what the search has said about the scenario as written. */
 function describeFailing(
-  { check, failedRuns, accepting }: PatchedCheck,
+  test: string,
+  { ofTest: check, failedRuns, accepting }: PatchedCheck,
   ofWritten?: Advice['check'],
 ): Advice['check'] {
   const open = listOpenCells(check);
@@ -101,13 +127,17 @@ function describeFailing(
     kinds.length === 0 && listForbiddenGaps(check.coverage).length > 0 && 'on a gap that no run shows',
   ].filter((text) => text !== false);
   const known = check.verdict === 'passed' && ofWritten?.passes === false && ofWritten.sentence;
+  if (failing.length === 0 && check.verdict === 'unknown') {
+    const sentence = `Even with the fix, ${test} does not pass, because the faults of "survives" cannot be added to this scenario.`;
+    return { passes: false, sentence };
+  }
   if (failing.length === 0 && !known) return undefined;
   const hazards = listHazards(check);
   const release = findRelease(check.plan.scenario);
   const needsLimits = failedRuns > 0 || open.some((cell) => cell.failures.length === 0 || isAvoidable(cell));
   const ofLimits = accepting ? [`To accept that, write ${accepting.line}.`, accepting.warning ?? ''] : [];
   const sentence = joinPresent(
-    known || `Even with the fix, "watership test" fails ${failing.join(', and ')}.`,
+    known || `Even with the fix, ${test} fails ${failing.join(', and ')}.`,
     ...adviseOnGaps(check),
     ...hazards.map((name) => `No setting prevents ${name}. ${describeWayOut(name, release)}`),
     ...(needsLimits ? ofLimits : offerAcceptance(hazards)),
@@ -115,15 +145,9 @@ function describeFailing(
   return { passes: false, sentence };
 }
 
-/** Undefined if the cells had another seed than in `test`. With choices, the check was run with those too. */
-function describePassing({ check: { plan } }: PatchedCheck, hasChoices: boolean): Advice['check'] {
-  if (hasChoices)
-    return {
-      passes: false,
-      sentence: '"watership test" only passes if you also change what is yours to choose.',
-    };
-  const sentence = 'With the fix, "watership test" passes, also with the faults of "survives".';
-  return plan.firstSeed === plan.scenario.seed ? { passes: true, sentence } : undefined;
+function describePassing(test: string, patched: PatchedCheck): Advice['check'] {
+  const sentence = `With the fix, ${test} passes, also with the faults of "survives".`;
+  return passesTest(patched) ? { passes: true, sentence } : undefined;
 }
 
 function replaceCheck({ check: _replaced, ...advice }: Advice, check: Advice['check']): Advice {

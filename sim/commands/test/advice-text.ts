@@ -26,8 +26,11 @@ export function storeAdvice(
   remark = '',
 ): StoredAdvice {
   const paragraph = formatAdvice(advice, [...new Set(failed)]);
+  const ofCheck = describeFailedCheck(advice);
+  // These two speak of the fix, which the paragraph omits if it leaves the failed columns as they are.
+  const lacksSteps = advice?.step_table && (ofCheck !== '' || remark !== '') && leavesFailure(advice, failed);
   return {
-    do_this: joinPresent(describeFailedCheck(advice), paragraph, remark),
+    do_this: joinPresent(ofCheck, paragraph, lacksSteps ? formatSteps(advice) : '', remark),
     ...storeSteps(advice, failed),
     ...classifyAdvice(advice, failed),
   };
@@ -120,8 +123,12 @@ export function formatAdvice(advice: Advice | null, failed: readonly ScorecardCo
   const sentence = formatSteps(advice);
   const join = (...texts: readonly string[]): string => texts.filter((text) => text !== '').join(' ');
   const table = findComparison(advice);
-  if (table === undefined && kind !== 'no_change')
-    return tried === undefined ? join(sentence, gain, price, coverage) : join(sentence, price);
+  if (table === undefined && kind !== 'no_change') {
+    const ofCheck = !advice.step_table && advice.check?.passes === false ? advice.check.sentence : '';
+    return tried === undefined
+      ? join(sentence, gain, price, coverage, ofCheck)
+      : join(sentence, price, ofCheck);
+  }
   const headings = failed.map((column) => columnHeadings[column]);
   const hasFailed = ({ column }: MeasureRow): boolean => column !== undefined && failed.includes(column);
   const ofFailed = listFailedMeasures(advice, failed);

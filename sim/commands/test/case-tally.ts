@@ -1,4 +1,6 @@
 /** Collects the results of one case, in the order of its seeds. */
+import type { Advice } from '../../analysis/result/answer.ts';
+import { markUnchecked } from '../../output/advice/check-outcome.ts';
 import { isDetectionUntried } from '../../runs/aim-variations.ts';
 import type { Judgement } from '../../analysis/checks/expectations.ts';
 import { keepForSeeds } from '../../analysis/checks/judge-seeds.ts';
@@ -364,18 +366,21 @@ export class CaseTally {
     const ofCell = this.summariseWorstCell();
     const { survival, planned } = this;
     const options = { undo, findRisks: this.findRisks };
+    // The search does not make the runs of `--vary-faults`, so it cannot tell that this check passes.
+    const { variesFaults = false } = planned;
+    const qualify = (advice: Advice | null) => (variesFaults ? markUnchecked(advice) : advice);
     if (survival !== null && ofCell !== null) {
       const fix = yield* (await loadGridSearch()).findGridFix(survival, options);
       const { headline, why } = ofCell.answer;
-      return { headline, why, ...storeGridAdvice(fix && describeGridFix(fix)) };
+      return { headline, why, ...storeGridAdvice(qualify(fix && describeGridFix(fix))) };
     }
     if (this.failed === null) return null;
     const { run, scenario } = this.failed;
-    // The search does not make the runs of `--vary-faults`, so it cannot tell how that check ends.
-    const check = planned.variesFaults === true ? null : planned.plan;
+    const check = variesFaults ? null : planned.plan;
     const { answer, set } = yield* seek({ ...planned.plan, scenario }, run, check);
-    const fix = survival && (yield* (await loadGridSearch()).extendFixToGrid(survival, set, run, options));
-    const extended = fix ? extendAdviceToGrid(answer.do_this, fix) : answer.do_this;
+    const ofRun = { ...options, isVaried: scenario !== planned.plan.scenario };
+    const fix = survival && (yield* (await loadGridSearch()).extendFixToGrid(survival, set, run, ofRun));
+    const extended = fix ? qualify(extendAdviceToGrid(answer.do_this, fix)) : answer.do_this;
     const failed = fix?.kind === 'found' ? [] : listFailedColumns(run.judgement);
     const advice = storeAdvice(extended, failed, fix ? describeFixedCells(fix) : '');
     return { ...storeOutcome(answer), ...advice };

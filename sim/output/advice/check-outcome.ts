@@ -37,8 +37,8 @@ export const UNCHECKED = 'The fix was not tried in all runs of "watership test".
 export function describeCheckOutcome(found: FoundAdvice): Advice['check'] {
   const { check, patch, run, unfixed } = found;
   if (check === null || check.verdict === 'unknown') return undefined;
-  const test = `"watership test"${describeScope(check.written)}`;
-  if (check.passesWith) return { passes: false, sentence: `${test} ${PASSES_WITH[check.passesWith]}.` };
+  const test = nameTest(check.written);
+  if (check.passesWith) return describeNeed(test, check.passesWith);
   if (patch === null) {
     // Without a change, the line is left out if a failed expectation or "No tested change prevents this" says as much.
     const isStated = run.result.failures.length > 0 || unfixed !== null;
@@ -63,10 +63,25 @@ export function describeCheckOutcome(found: FoundAdvice): Advice['check'] {
   return { passes: false, sentence: joinPresent(opening, describeWayToPass(check)) };
 }
 
-/** The check covers one cell of a matrix, and keeps the values of `--set`, which no patch has. */
-function describeScope({ matrix, source }: Scenario): string {
-  if (Object.keys(matrix).length > 0) return ' of this configuration';
-  return (source.overrides ?? []).length > 0 ? ' with the same --set' : '';
+/** The check covers one cell of a matrix, and keeps the values of options such as `--set`, which no patch has. */
+export function nameTest({ matrix, source }: Scenario): string {
+  return joinPresent(
+    '"watership test"',
+    Object.keys(matrix).length > 0 && 'of this configuration',
+    (source.overrides ?? []).length > 0 && 'with the same options',
+  );
+}
+
+/** For a check that fails with the patch, and passes with the rest of the advice. */
+export function describeNeed(test: string, need: keyof typeof PASSES_WITH): Advice['check'] {
+  return { passes: false, sentence: `${test} ${PASSES_WITH[need]}.` };
+}
+
+/** For a fix that some runs of the check have not had: it claims no pass, and has a caveat. */
+export function markUnchecked(advice: Advice | null): Advice | null {
+  if (!advice?.step_table || advice.check?.passes === false) return advice;
+  const { check: _passed, caveats = [], ...rest } = advice;
+  return { ...rest, caveats: [...new Set([...caveats, UNCHECKED])] };
 }
 
 function countRuns({ runs }: TestedCheck): string {

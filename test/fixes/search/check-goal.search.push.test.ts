@@ -34,7 +34,7 @@ test('a loss that only another instant shows gets a step, with which the check p
 test('a pass that rests on --set says so, because the patched file lacks that value', () => {
   const { check, passes } = advise(`${KILLED_WORKER}\n${BETWEEN_MESSAGES}`, [['rabbitmq', '"4.2"']]);
   expect(passes()).toBe(false);
-  expect(check?.sentence).toContain('"watership test" with the same --set passes');
+  expect(check?.sentence).toContain('"watership test" with the same options passes');
 });
 
 test("if only a value of the user's cures the damage, the answer says that the check needs it", () => {
