@@ -28,7 +28,7 @@ test('both runs share one time axis, although one of them is longer', async () =
     '--json',
   );
   expect(JSON.parse(out)).toMatchObject({ same: false });
-  expect(page).toMatch(/<h1[^]*is better\./);
+  expect(page).toContain('<h1>The run with chaos.0.at: 50s and chaos.0.kill: rabbit2 is better.</h1>');
   expect(page).toMatch(/Run A at 0:0\d\./);
   const ends = [...page.matchAll(/data-to="(\d+)"/g)].map(([, us]) => Number(us));
   expect(ends).toHaveLength(6);

@@ -131,6 +131,7 @@ test.each(Object.entries(SUITES))('each failure explains and opens its own run: 
     const failure = run.failures.find(({ expected }) => leading.test(expected))!;
     const stated = `xpected ${failure.expected}, observed ${String(failure.observed)}`;
     for (const text of [section, entries[nth]!].map((each) => each.replaceAll('"', ''))) {
+      expect(text).toContain(stated);
       expect(text.indexOf(stated)).toBe(text.indexOf('xpected '));
       expect(text.indexOf(run.answer.why.replaceAll('"', '').slice(0, 30))).toBeGreaterThan(
         text.indexOf(stated),

@@ -212,10 +212,15 @@ function stateWinner({ same, only: side, better, scenario: settings }: Compariso
   if (better === null) return 'Neither run is better.';
   const isNamed = settings.length > 0 && settings.length <= HEADLINE_SETTINGS_MAX;
   if (!isNamed) return `Run ${better.toUpperCase()} is better.`;
-  const values = settings.map(
-    ({ path, [better]: value }) => `${path}: ${toExcerpt(String(value ?? 'unset'), VALUE_CHARACTERS_MAX)}`,
+  const given = settings.flatMap(({ path, [better]: value }) =>
+    value === null ? [] : `${path}: ${toExcerpt(String(value), VALUE_CHARACTERS_MAX)}`,
   );
-  return `The run with ${values.join(' and ')} is better.`;
+  const unset = settings.flatMap(({ path, [better]: value }) => (value === null ? path : []));
+  const clauses = [
+    ...(given.length > 0 ? [`with ${given.join(' and ')}`] : []),
+    ...(unset.length > 0 ? [`without ${unset.join(' or ')}`] : []),
+  ];
+  return `The run ${clauses.join(' and ')} is better.`;
 }
 
 /** A scenario may expect the damage that it shows, so that the better run is the one that fails. */

@@ -5,7 +5,8 @@
  */
 import { DELAY_HEADER, readDelayMs } from '../../rabbitmq/broker/routing/delayed-exchange.ts';
 import { DELAYED_MESSAGE, DELAYED_TYPE } from '../../rabbitmq/broker/routing/exchange.ts';
-import { DEFAULT_VHOST, formatDisplayName } from '../../world/records/resource-name.ts';
+import { chooseExchangePolicy } from '../../rabbitmq/broker/policies/policies.ts';
+import { DEFAULT_VHOST, formatDisplayName, toResourceName } from '../../world/records/resource-name.ts';
 import { getRoutingType, listExchangeUsers } from '../../scenario/delayed-exchanges.ts';
 import type { Exchange, FieldTable, Scenario, Workload } from '../../scenario/model.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
@@ -124,9 +125,8 @@ function canReplace({ topology, workloads }: Scenario, exchange: Exchange): bool
     Object.entries(table).some(([key, value]) => key.endsWith('-exchange') && value === name),
   );
   // A policy for the old name would not cover the copy, whose unroutable messages would then be dropped.
-  const hasPolicy = selectLocal(topology.policies).some(
-    ({ definition }) => 'alternate-exchange' in definition,
-  );
+  const policy = chooseExchangePolicy(selectLocal(topology.policies), toResourceName(vhost, name));
+  const hasPolicy = policy !== null && 'alternate-exchange' in policy.definition;
   return !isTaken && !isManaged && !isFed && !hasPolicy;
 }
 

@@ -64,6 +64,15 @@ test('every bundled scenario opens without an error', () => {
   expect(edits.length).toBeGreaterThan(2_000);
 });
 
+test('most moves reach their target', () => {
+  const reached = edits.flatMap(({ name, opened, step, action }) =>
+    action.kind === 'move' && action.atUs !== step.atUs && simulated.has(name)
+      ? listStateSteps(applyAction(opened, action).state)[step.index]!.atUs === action.atUs
+      : [],
+  );
+  expect(reached.filter(Boolean).length).toBeGreaterThan(reached.length / 2);
+});
+
 test.for(edits.map((edit) => [edit.name, edit] as const))('%s', ([name, { opened, step, action }]) => {
   const { state, notice, isRefused = false } = applyAction(opened, action);
   const reason = REFUSALS.get(name);

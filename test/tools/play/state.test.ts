@@ -172,6 +172,19 @@ policies: [{ name: limit, pattern: short, definition: { max-length: 5 } }]
     ]);
   });
 
+  test('leaves a quorum queue the policy that it shares with a mirrored queue', () => {
+    const text = `name: x
+nodes: [a, b]
+queues: [{ name: plain }, { name: safe, type: quorum }]
+policies: [{ name: limit, pattern: '.*', definition: { max-length: 5 } }]
+`;
+    const scenario = loadState(act(open(text), choose('mirrors', 'on all nodes')))!;
+    expect(scenario.topology.queues.map((queue) => findPolicy(scenario, queue)?.definition)).toMatchObject([
+      { 'ha-mode': 'all', 'max-length': 5 },
+      { 'max-length': 5 },
+    ]);
+  });
+
   test.each(['type: quorum', 'arguments: { x-queue-type: quorum }'])('keeps the spelling %s', (spelling) => {
     const text = SHOP.replace('declare_on: a', spelling);
     expect(act(open(text), choose('queues', 'classic')).text).toBe(text.replace('quorum', 'classic'));

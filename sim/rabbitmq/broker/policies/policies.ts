@@ -94,7 +94,15 @@ export function findPolicy(
 
 /** The policy that applies to the exchange of this name according to this node's tables, or null. */
 export function findExchangePolicy(database: Database, name: string): EffectivePolicy | null {
-  return matchExchange(sortPolicies(listPolicies(database), 'exchanges'), name);
+  return chooseExchangePolicy(listPolicies(database), name);
+}
+
+/** The policy that applies to the exchange of this name among these policies, or null. */
+export function chooseExchangePolicy(
+  policies: readonly PolicyRecord[],
+  name: string,
+): EffectivePolicy | null {
+  return matchExchange(sortPolicies(policies, 'exchanges'), name);
 }
 
 /** Sets a policy and replaces the one with the same name. Calls `done` when all nodes have the policy. */

@@ -185,6 +185,9 @@ function formatCell({ gone, waitS }: PlaySummary): string {
 /** `noun` is what differs between the cells. */
 function countLossy(tried: readonly TriedCell[], noun: string): string {
   const lossy = tried.filter(({ summary }) => summary.gone > 0).length;
+  if (tried.length === 0) return `no ${noun} could be tested.`;
+  if (tried.length === 1)
+    return `the only tested ${noun} ${lossy === 0 ? 'does not lose or drop' : 'loses or drops'} messages.${describeOtherDamage(tried)}`;
   const count = `${lossy === 0 ? 'none' : lossy} of ${formatCounted(tried.length, `tested ${noun}`)}`;
   return `${count} ${lossy > 1 ? 'lose or drop' : 'loses or drops'} messages.${describeOtherDamage(tried)}`;
 }

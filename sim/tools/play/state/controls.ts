@@ -3,11 +3,12 @@ import { formatTime } from '../../../scenario/units.ts';
 import { hasProtocolKey } from '../../../scenario/protocol-keys.ts';
 import { isFinalConsumer, isPublisher } from '../../../scenario/workload-roles.ts';
 import { isMqtt } from '../../../world/records/protocols.ts';
-import type { Queue, Scenario } from '../../../scenario/model.ts';
+import type { Policy, Queue, Scenario } from '../../../scenario/model.ts';
 import { findRelease } from '../../../scenario/series.ts';
 import { getVersion, versions } from '../../../catalog/versions/versions.ts';
 import { isOldRelease } from '../../../catalog/versions/old-releases/releases.ts';
 import { lacks, QUORUM_QUEUES } from '../../../catalog/versions/old-releases/additions.ts';
+import { escapePattern } from '../../../fixes/edits/policies.ts';
 import { toWrittenForm } from '../../../fixes/edits/sites.ts';
 import { readQueueType } from '../../../scenario/checks/arguments.ts';
 import { DEFAULT_VHOST } from '../../../world/records/resource-name.ts';
@@ -144,10 +145,25 @@ const MIRRORED = { 'ha-mode': 'all', 'ha-sync-mode': 'automatic' };
 /** Only one policy applies to a queue, so a queue that has one is mirrored by that. The others get a new one. */
 function mirrorQueues(scenario: Scenario, queues: readonly Queue[]): readonly PathValue[] {
   const applied = queues.map((queue) => findPolicy(scenario, queue));
+  const used = [...new Set(applied)].filter((policy) => policy !== undefined);
+  // A policy with the keys of mirroring no longer applies to other types of queue, so one that they share is copied.
+  const ofOthers = new Set(
+    scenario.topology.queues
+      .filter((queue) => readQueueType(queue.arguments) !== 'classic')
+      .map((queue) => findPolicy(scenario, queue)),
+  );
+  const copies = used
+    .filter((policy) => ofOthers.has(policy))
+    .map((policy) =>
+      copyAsMirrored(
+        policy,
+        queues.filter((_, nth) => applied[nth] === policy),
+      ),
+    );
   const extended = listRowPaths(
     scenario,
     'policies',
-    applied.filter((policy) => policy !== undefined),
+    used.filter((policy) => !ofOthers.has(policy)),
   ).flatMap((path) =>
     Object.entries(MIRRORED).map(([key, value]): PathValue => [`${path}.definition.${key}`, value]),
   );
@@ -165,7 +181,23 @@ function mirrorQueues(scenario: Scenario, queues: readonly Queue[]): readonly Pa
       definition: MIRRORED,
     },
   ]);
-  return [...extended, ...added];
+  return [...extended, ...copies, ...added];
+}
+
+/** The copy names its queues, because its higher priority could otherwise take a queue from a third policy. */
+function copyAsMirrored({ name, vhost, priority, definition }: Policy, queues: readonly Queue[]): PathValue {
+  const names = queues.map((queue) => escapePattern(queue.name));
+  return [
+    'policies.+',
+    {
+      name: `${name}-mirrors`,
+      ...(vhost !== DEFAULT_VHOST && { vhost }),
+      pattern: `^(${names.join('|')})$`,
+      'apply-to': 'queues',
+      priority: priority + 1,
+      definition: { ...definition, ...MIRRORED },
+    },
+  ];
 }
 
 const buildMirrorsControl: MakeControl = (scenario) => {
