@@ -84,7 +84,7 @@ const TEXTS: { readonly [Kind in keyof EndingSubjects]: (...subjects: EndingSubj
   transfer_ended: (group) => `until the leadership transfer of ${nameGroup(group)} ended`,
   snapshot_sent: (node) => `until the leader sent ${node} its snapshot again`,
   letters_released: (group) => `until ${nameGroup(group)} could forward its dead-lettered messages`,
-  channel_answered: (node) => `until the channel on ${node} got a reply from the queue`,
+  channel_answered: (node) => `until the pending call of the channel on ${node} returned`,
   channel_gave_up: (node) => `until the pending call of the channel on ${node} failed`,
   call_timeout: (node) => `until the call that blocked the channel on ${node} timed out`,
 
@@ -130,7 +130,7 @@ const CLIENT_TEXTS: Readonly<
   batch_timeout: (of) => `until the incomplete batch${of} timed out`,
   prefetch_freed: (of) => `until the unacknowledged messages${of} were requeued`,
   shared_connection: (of, alarm) =>
-    `${alarm}. The alarm had also blocked the acknowledgements${of}, which share a connection with its publishes`,
+    `${alarm}. The alarm had also blocked the acknowledgements${of}, because the client publishes and consumes on one connection`,
 };
 
 /** The text for an ending. It leaves out the clients in `named`, because a heading has already named them. */

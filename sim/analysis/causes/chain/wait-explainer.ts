@@ -115,7 +115,7 @@ function joinAttempts(pieces: readonly ResolvedPiece[]): readonly ResolvedPiece[
     }
     const before = joined.pop()!;
     if (isLast || own!.untilUs <= piece.untilUs + SHORT_WAIT_US)
-      joined.push({ ...piece, fromUs: before.fromUs, ending: series.ending });
+      joined.push({ ...piece, fromUs: before.fromUs, ending: (own ?? series).ending });
     // If the work resumed while the peer was still away, it had waited for this attempt to fail.
     else if (follows(pieces.at(-1)!.untilUs, piece.untilUs))
       joined.push({ ...before, ending: undefined }, piece);
