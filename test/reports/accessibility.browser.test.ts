@@ -118,7 +118,7 @@ const sketch = drawSketch(sampleReport());
 const pages: Readonly<Record<string, () => string | Promise<string>>> = {
   sweep: () =>
     renderSweep(sampleSweep(), {
-      runs: [{ title: 'seed 1', verdict: '', rerun: 'run', opened: null, source: 0 }],
+      runs: [{ title: 'seed 1', verdict: '', rerun: 'run', opened: null, source: 0, note: '' }],
       sources: [],
       selected: 0,
       view: drawRunView(sampleReport()),
