@@ -124,6 +124,7 @@ export function* fixFailures<Run extends TriedRun>(
     worse: [],
     others: others.slice(0, failed.length - 1),
     longer: [],
+    isHarmless: false,
     failsElsewhere: false,
     check: null,
   };

@@ -122,6 +122,8 @@ const pages: Readonly<Record<string, () => string | Promise<string>>> = {
       sources: [],
       selected: 0,
       view: drawRunView(sampleReport()),
+      examples: [],
+      isStacked: false,
       picture: null,
     }),
   comparison: async () => {

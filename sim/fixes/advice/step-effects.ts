@@ -89,7 +89,7 @@ function* measureNeed(
   const full = UNSCALED.has(need.kind) ? need.each : chooseFullTraffic(context, need.each);
   // The run at the lower rate is tried second, because more traffic can change a race and hide the gain.
   for (const each of new Set([full, need.each])) {
-    const effect = yield* measureCase(context, each, edits);
+    const effect = yield* measureCase(context, each, edits, need.checked !== undefined);
     if (effect !== undefined && effect.gains.length > 0) return effect;
   }
   return undefined;
@@ -99,8 +99,9 @@ function* measureCase(
   context: FixContext,
   each: FixCase,
   [before, after]: StepEdits,
+  includesMinor = false,
 ): Steps<MeasuredEffect | undefined> {
-  const effect = compareRuns(context, yield* each.run(before), yield* each.run(after));
+  const effect = compareRuns(context, yield* each.run(before), yield* each.run(after), includesMinor);
   return (
     effect && { ...effect, fault: each.subject, ...(hasLightTraffic(context, each) && { is_light: true }) }
   );

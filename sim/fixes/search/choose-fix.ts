@@ -79,10 +79,13 @@ export function* chooseFix(trials: Trials, gate: SafetyGate, request: FixRequest
     ? { faults, steps: yield* harden(searcher, steps, risks, limits, faults) }
     : null;
 
-  const varied = [...cases.varied, ...(check?.listMadeAsWritten() ?? [])];
+  // The runs of the check that were also made without the fix join the other runs of the answer.
+  const ofCheck = check?.listMadeAsWritten() ?? [];
+  const varied = [...cases.varied, ...ofCheck];
+  const others = cases.isHarmless && steps.length === 0 ? [] : [...cases.others, ...ofCheck];
   return {
     searcher,
-    cases: { ...cases, varied },
+    cases: { ...cases, varied, others },
     limits,
     fullSize,
     steps,
@@ -91,7 +94,7 @@ export function* chooseFix(trials: Trials, gate: SafetyGate, request: FixRequest
   };
 }
 
-/** What a fix has to achieve, the cheapest runs first. The runs of the check come last, so that most are made once. */
+/** What a fix has to achieve, the cheapest runs first. The costly ones are then mostly made once. */
 function listDemands(
   searcher: FixSearcher,
   cases: RunCases,
@@ -102,15 +105,16 @@ function listDemands(
   const others = cases.others.filter((each) => each.check !== 'longer_run');
   // Other lengths of the fault are the least likely to need a further step, unless they were worse as written.
   const unlike = others.filter((each) => each.check !== undefined || worse.includes(each));
+  const ofOthers = { limits: selectForOtherRuns(limits), cases: [...new Set([...unlike, ...others])] };
   const weigh = reviseAtMost(WEIGHINGS_MAX, (steps) => weighSteps(searcher, steps, limits, others));
   return [
     { limits, cases: [own] },
     ...(check ? [{ limits: CHECK_LIMITS, cases: [check.own] }] : []),
-    { limits: selectForOtherRuns(limits), cases: [...new Set([...unlike, ...others])] },
+    ({ plan }) => withoutRuns(cases.isHarmless && plan.length === 0 ? [] : [ofOthers]),
     ({ plan }) => listCostDemands(searcher, plan, limits, others),
-    atFullSize,
     weigh,
     ...(check ? listCheckDemands(searcher, check) : []),
+    atFullSize,
   ];
 }
 
@@ -125,15 +129,18 @@ function listCheckDemands(searcher: FixSearcher, check: CheckRuns): readonly Fix
     };
   const listInstants = (plan: Plan) => check.listInstants(searcher.complete(plan));
   const instants = demand(listInstants);
-  // oxlint-disable-next-line require-yield
-  const seeds = demand(function* () {
-    return check.seeds;
-  });
+  const seeds = demand(() => withoutRuns(check.seeds));
   if (!mayEndPartitioned(searcher.trials.scenario)) return [instants, seeds];
   const strategy = reviseAtMost(WEIGHINGS_MAX, (steps) =>
     chooseStrategyForCheck(searcher, steps, check.seeds),
   );
   return [strategy, seeds, instants];
+}
+
+/** A part of the search that needs no run. */
+function* withoutRuns<Result>(result: Result): Steps<Result> {
+  yield* [];
+  return result;
 }
 
 /** A demand that revises the steps whenever they have changed, but at most so often, because two could undo each other. */

@@ -157,11 +157,14 @@ export class StepChooser {
   /**
    * Tries the offers in their order, and returns the first with which the problem shrinks and nothing more serious
    * grows. A justified offer that gains nothing yet is held, and the next ones are tried together with it.
+   * One that only gives the damage a new cause waits until no cure of the first cause is left to try alone.
    */
   private *findStep(problem: ProblemLimit, each: FixCase): Steps<FixStep | undefined> {
     const { searcher, plan } = this;
     const tried = new Set<string>();
     let held: readonly FixOffer[] = [];
+    const uncovering: FixOffer[] = [];
+    let isPairing = false;
     const extend = (offers: readonly FixOffer[]): Plan => [...plan, ...offers.map(({ move }) => move)];
     for (;;) {
       // If the held offers bring a worse or a different damage, the next offer has to address that one.
@@ -189,6 +192,11 @@ export class StepChooser {
           (each.judge !== undefined || !this.withdrawn.has(identifyEdits(one.move))) &&
           !(one.move.every(({ isCode }) => isCode) && isHandful(trial, wanted)),
       );
+      if (offer?.kind !== 'own' && (isPairing || (held.length === 0 && uncovering.length > 0))) {
+        held = uncovering.splice(0, 1);
+        isPairing = held.length > 0;
+        continue;
+      }
       if (offer === undefined && held.length === 0) return undefined;
       if (
         offer === undefined ||
@@ -203,7 +211,8 @@ export class StepChooser {
         return undefined;
       }
       const verdict = yield* this.judge(offer, extend(held), problem, each);
-      if (verdict === 'hold') held = [...held, offer];
+      if (verdict === 'hold' || (verdict === 'pair' && isPairing)) held = [...held, offer];
+      else if (verdict === 'pair') uncovering.push(offer);
       if (verdict !== 'take') continue;
       const needed = yield* this.omitNeedless(held, offer, problem, each);
       const move = yield* this.chooseSize(extend(needed), offer.move, problem, each);
@@ -212,13 +221,13 @@ export class StepChooser {
     }
   }
 
-  /** Runs the offer, and takes, holds or drops it. `before` has the steps so far and the held offers. */
+  /** Runs the offer, and says what to do with it. `before` has the steps so far and the held offers. */
   private *judge(
     offer: FixOffer,
     before: Plan,
     problem: ProblemLimit,
     each: FixCase,
-  ): Steps<'take' | 'hold' | 'drop'> {
+  ): Steps<'take' | 'hold' | 'pair' | 'drop'> {
     const { searcher, plan } = this;
     const { move } = offer;
     const { kind } = problem;
@@ -233,7 +242,6 @@ export class StepChooser {
       (yield* searcher.measure(after, each, kind))!,
     ];
     const removesCause = findCauseKind(from!.run.result, kind) !== findCauseKind(to.run.result, kind);
-    const hasNewCause = identifyCauses(from!.run, kind) !== identifyCauses(to.run, kind);
     const start = (yield* searcher.measure(plan, each, kind))!;
     const grown = STRANDED.filter(
       (other) => other !== kind && compareStep(other, start[other], has[other]) > 0,
@@ -246,7 +254,11 @@ export class StepChooser {
       offer.kind === 'own'
         ? (isGone || removesCause || isDefect) && grown.length === 0
         : findIntent(move) === undefined || !grown.includes('stuck');
-    const gains = isEnough && (yield* searcher.gains(plan, after, problem, each));
+    // Other runs are aimed at races, whose losses move with any change of timing. A fallback has to halve them.
+    const mayBeLuck =
+      offer.kind === 'fallback' && each.variation !== undefined && each !== searcher.own && !each.judge;
+    const isClear = !mayBeLuck || kind !== 'lost' || 2 * has[kind] <= start[kind];
+    const gains = isEnough && isClear && (yield* searcher.gains(plan, after, problem, each));
     // An offer that helps but brings a worse problem is held, because the next offer may remove that one.
     if (gains && (yield* this.findSetback(after, kind, each)) !== undefined) return 'hold';
     if (
@@ -256,12 +268,12 @@ export class StepChooser {
       !(yield* searcher.isVetoed(plan, after, kind, each))
     )
       return 'take';
-    // A change that only gives the damage a new cause is held, because a second obstacle can stand behind the first.
-    const uncovers =
-      (offer.kind === 'own' && hasNewCause && !gains) ||
-      (move.every(isCorrection) && (removesCause || (offer.kind === 'own' && isDefect)));
-    const isWorse = compareStep(kind, had[kind], has[kind]) > 0;
-    return (offer.kind === 'standard' || uncovers) && !isWorse ? 'hold' : 'drop';
+    if (compareStep(kind, had[kind], has[kind]) > 0) return 'drop';
+    // A correction that gains nothing alone is held, because a second mistake can cause the same damage.
+    const uncovers = move.every(isCorrection) && (removesCause || (offer.kind === 'own' && isDefect));
+    if (offer.kind === 'standard' || uncovers) return 'hold';
+    const hasNewCause = !isGone && identifyCauses(from!.run, kind) !== identifyCauses(to.run, kind);
+    return offer.kind === 'own' && !gains && hasNewCause ? 'pair' : 'drop';
   }
 
   /** The most serious damage above `kind` that is worse with these moves than with the steps so far. */

@@ -52,6 +52,8 @@ export interface RunCases {
   /** The runs that are made as written and with the fix: some of `varied`, `longer`, and the fault on other nodes. */
   readonly others: readonly FixCase[];
   readonly longer: readonly FixCase[];
+  /** True if neither the user's run nor a variation has a problem. `others` then only matter once the check needs a step. */
+  readonly isHarmless: boolean;
   /** True if the fault is only serious with another seed or length. */
   readonly failsElsewhere: boolean;
   /** Null if the caller has no check, or judges the runs itself. */
@@ -87,6 +89,7 @@ export function* prepareRunCases(trials: Trials, own: FixCase, request: CaseRequ
   const worse: FixCase[] = [];
   const others: FixCase[] = [];
   let failsElsewhere = false;
+  let showsRace = false;
   for (const [nth, variation] of aimed.entries()) {
     const isCompared = nth < compared;
     // After a loss, variations that are not compared are skipped: they only look for something worse.
@@ -98,18 +101,22 @@ export function* prepareRunCases(trials: Trials, own: FixCase, request: CaseRequ
     const { scorecard } = run.result;
     hasLoss ||= scorecard.lost > 0;
     failsElsewhere ||= fails(run);
+    showsRace ||= scorecard.ends.length > result.scorecard.ends.length;
     varied.push(each);
     const isWorse = findWorseKind(scorecard, result.scorecard) !== undefined;
     if (isWorse) worse.push(each);
     if (isCompared || isWorse) others.push(each);
   }
+  // Any change can flip the race of one run, so a few runs would credit a fix with endings that it does not prevent.
+  const compares = hasCheck && showsRace ? varied : others;
   const longer = affordable === 0 ? [] : listLongerCases(trials, isLight);
   const isHarmless = !failsElsewhere && !limits.some(({ isPresent }) => isPresent);
   return {
     own,
     varied,
     worse,
-    others: isHarmless ? [] : [...others, ...longer, ...(canVary ? listOtherNodes(trials, isLight) : [])],
+    isHarmless,
+    others: [...compares, ...longer, ...(canVary ? listOtherNodes(trials, isLight) : [])],
     longer,
     failsElsewhere: failsElsewhere && !fails(baseline.run),
     check,

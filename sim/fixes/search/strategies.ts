@@ -37,16 +37,15 @@ export function* chooseStrategy(
 
 /**
  * If the steps leave a run of the check partitioned, returns them with a strategy that does better there. Autoheal has
- * to heal every run, and one lost race does not outweigh the user's own pause_minority.
+ * to heal every run, and never replaces the user's own pause_minority: the check has only one length of the fault.
  */
 export function* chooseStrategyForCheck(
   searcher: FixSearcher,
   steps: readonly FixStep[],
   cases: readonly CheckCase[],
 ): Steps<readonly FixStep[]> {
-  const tolerated = pausesAsWritten(searcher) ? 1 : 0;
-  const splits = yield* listSplits(searcher, steps, cases, tolerated);
-  if (splits.length <= tolerated) return steps;
+  const splits = pausesAsWritten(searcher) ? [] : yield* listSplits(searcher, steps, cases, 0);
+  if (splits.length === 0) return steps;
   for (const rival of yield* listRivals(searcher, steps, splits[0]!.plain)) {
     if ((yield* listSplits(searcher, rival, [...new Set([...splits, ...cases])], 0)).length === 0)
       return rival;

@@ -7,7 +7,7 @@ import { listFaults } from '../../runs/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { losesDependency } from '../../scenario/dependency-outages.ts';
 import { describeRole } from '../../scenario/workload-roles.ts';
-import { listLinkKinds } from '../candidates/causes.ts';
+import { hasLeak, listLinkKinds } from '../candidates/causes.ts';
 import { onlyLacksDurability, TRANSIENT_QUEUES } from '../candidates/denied-features.ts';
 import { addsHandlers, addsSpareHandlers, hasExcessHandlers } from '../candidates/handler-count.ts';
 import {
@@ -26,6 +26,7 @@ import { listShortages } from '../trials/affected.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { compareStep } from './compare.ts';
 import { measureTotals } from './sizes.ts';
+import { isOfPublisher } from '../candidates/standard-setup.ts';
 
 export interface OfferedMove {
   readonly edit: Edit;
@@ -160,10 +161,11 @@ export const vetoes: readonly FixVeto[] = [
   },
   {
     name: 'reconnects to release the deliveries that a consumer never settles',
-    ofOffer: ({ edit, kind, scenario }) =>
-      kind === 'stuck' &&
+    ofOffer: ({ edit, kind, scenario, run }) =>
       sets(edit, 'watchdog') &&
-      scenario.workloads.some((each) => each.name === edit.entryName && 'leavesUnanswered' in each),
+      ((kind === 'stuck' &&
+        scenario.workloads.some((each) => each.name === edit.entryName && 'leavesUnanswered' in each)) ||
+        (!isOfPublisher(edit) && hasLeak(run.result))),
   },
   {
     name: 'publishes less, discards messages or acknowledges them early',

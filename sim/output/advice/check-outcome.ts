@@ -55,8 +55,11 @@ export function describeCheckOutcome(found: FoundAdvice): Advice['check'] {
     return { passes: true, sentence: `With the fix, ${test} passes (${countRuns(check)}).` };
   const broken = findBrokenByFix(check, run);
   if (broken !== undefined) {
-    const { expected, observed, line } = describeCheck(broken);
-    const sentence = `With the fix, ${test} fails on line ${line}, which holds without it: ${quoteCheck(expected, observed)}. If that line describes the damage, update it.`;
+    const { expected, observed, line, column } = describeCheck(broken);
+    const sentence =
+      column === undefined
+        ? `With the fix, ${test} fails on line ${line}, which holds without it: ${quoteCheck(expected, observed)}. If that line describes the damage, update it.`
+        : `Line ${line} expects the damage (${expected}). Update it with the fix, or ${test} fails.`;
     return { passes: false, sentence };
   }
   const opening = `Even with the fix, ${test} fails${describeFailure(check)}`;

@@ -5,12 +5,14 @@ import { listChanges } from '../../../sim/fixes/edits/edit.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
 import { simulate } from '../../simulation.ts';
 import { offerSettings } from '../offered-edits.ts';
+import type { RemedyOptions } from '../../../sim/commands/with-remedies.ts';
 
 const read = (text: string) => parse(`name: a\n${text}`)[0]!;
 
-function advise(text: string) {
+function advise(text: string, options: RemedyOptions = {}) {
   const scenario = read(text);
-  return findFix(scenario, simulate(scenario), { onlyPrevention: true, goal: 'damage' }).result.answer;
+  return findFix(scenario, simulate(scenario), { onlyPrevention: true, goal: 'damage', ...options }).result
+    .answer;
 }
 
 test.each([
@@ -46,7 +48,7 @@ chaos: [{ at: 30s, power_off: a }]`,
 });
 
 test('a change of queues does not vouch for a node that hangs in its boot', () => {
-  const { do_this: advice } = advise(`rabbitmq: "3.10"
+  const text = `rabbitmq: "3.10"
 nodes: [infra1, infra2, infra3]
 cluster_partition_handling: pause_minority
 queues: [{ name: conductor, durable: false, declare_on: infra1 }]
@@ -56,7 +58,9 @@ workloads:
   - { name: conductor, consume: { queue: conductor, declare: { durable: false }, via: [infra3, infra1, infra2], processing_time: 5ms } }
 chaos:
   - { at: 20s, cut_one_way: [infra1, infra2], for: 2m }
-  - { at: 20s, cut_one_way: [infra1, infra3], for: 2m }`);
+  - { at: 20s, cut_one_way: [infra1, infra3], for: 2m }`;
+  // The hang is a rare race. With the fix, one of the variations that are made without a check meets it.
+  const { do_this: advice } = advise(text, { check: null });
   expect(advice!.claims!.filter(({ measure }) => measure === 'ends')).toMatchObject([
     { kind: 'remains', text: expect.stringContaining('a node down') },
   ]);

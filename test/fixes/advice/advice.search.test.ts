@@ -40,8 +40,8 @@ describe('a split-brain that a longer net_ticktime would outlast', () => {
     expect(advice.set?.join()).toMatch(/pause_minority|type=quorum/);
     expect(listComparedRuns(advice).filter(({ after }) => after.scorecard.lost > 0)).toEqual([]);
     expect(advice.other_runs!.runs.some(({ is_elsewhere: isElsewhere }) => isElsewhere)).toBe(true);
-    // Other lengths and seeds are among the variations, which the comparison covers.
-    expect(Math.max(...variations!.map(({ faultSeconds }) => faultSeconds!))).toBeGreaterThan(25);
+    expect(variations!.some(({ isResized }) => isResized)).toBe(true);
+    expect(Math.max(...advice.other_runs!.runs.map((run) => run.fault_seconds!))).toBeGreaterThan(25);
     expect(advice.step_table!.as_written.scorecard.lost).toBeGreaterThan(0);
   });
 });

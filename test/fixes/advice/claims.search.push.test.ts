@@ -54,7 +54,7 @@ test.each(['kill: n1', 'freeze: n1, for: 16s'])(
   'unsent messages get an outbox, not a longer heartbeat (%s)',
   (fault) => {
     const publish = 'via: [n1, n2, n3], confirms: true, republish_unconfirmed: true, heartbeat: 5s';
-    const { set } = advise(cluster(QUORUM, publish, `at: 3s, ${fault}`).replace('2/s', '10/s')).advice;
+    const { set } = advise(cluster(QUORUM, publish, `at: 3s, ${fault}`).replace('2/s', '20/s')).advice;
     expect(set).toContain('workloads.desk.publish.buffer=outbox');
     expect(set!.join()).not.toContain('publish.heartbeat');
   },

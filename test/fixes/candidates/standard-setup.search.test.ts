@@ -178,10 +178,12 @@ chaos: [{ at: 20s, partition: [n1], for: 45s }]
   expect(claims).toContainEqual(expect.objectContaining({ kind: 'remains', measure: 'ends' }));
 });
 
-test('a flapping cut under ignore gets pause_minority', () => {
+test('a flapping cut under ignore gets a strategy with which no run of the check ends partitioned', () => {
   const flapping = '{ at: 5s, cut: [n1, n3], for: 8s, every: 13s, repeat: 3 }';
   const text = cluster(QUORUM, flapping).replace('net_ticktime: 8s', 'net_ticktime: 5s');
-  expect(advise(text).do_this!.set).toContain('cluster_partition_handling=pause_minority');
+  const { set = [], check } = advise(text).do_this!;
+  expect(set.join()).toMatch(/cluster_partition_handling=(?:pause_minority|autoheal)/);
+  expect(check?.sentence).not.toContain('partitioned');
 });
 
 test('a queue that becomes a quorum queue gets no advice on its mirrors', () => {
@@ -317,8 +319,8 @@ test('a stream consumer that a strategy makes reconnect is told to store its off
   expect(set).toContain('workloads.depot.consume.track_offset=true');
 });
 
-test('autoheal stays if no mirrored queue is in use, whichever strategy wins the run', () => {
-  const { set } = advise(`name: races
+test('without a mirrored queue, autoheal only goes if a run of the check ends partitioned', () => {
+  const scenario = parse(`name: races
 rabbitmq: "4.1"
 seed: 95
 nodes: [mq1, mq2, mq3]
@@ -329,6 +331,9 @@ workloads:
   - { name: checkout, publish: { routing_key: payments, via: [mq2, mq1, mq3], rate: 10/s, stop: 30s, confirms: true } }
   - { name: ledger, consume: { queue: payments, via: [mq3, mq1, mq2], prefetch: 1, processing_time: 10ms } }
 chaos: [{ at: 10s, partition: [[mq1], [mq2, mq3]], for: 25s }]
-`).do_this!;
-  expect(set!.join()).not.toContain('cluster_partition_handling');
+`)[0]!;
+  const listChanges = (check?: null): string =>
+    findFix(scenario, simulate(scenario), { goal: 'damage', check }).result.answer.do_this!.set!.join();
+  expect(listChanges(null)).not.toContain('cluster_partition_handling');
+  expect(listChanges()).toContain('cluster_partition_handling=pause_minority');
 });

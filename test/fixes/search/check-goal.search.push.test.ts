@@ -60,7 +60,7 @@ test('an expectation of the damage itself is called outdated, and stays out of t
   const { set, check, passes } = advise(`rabbitmq: "4.2"\n${KILLED_WORKER}\n${chaos}\nexpect: { lost: 1 }`);
   expect(set.filter((change) => !change.startsWith('workloads.'))).toEqual([]);
   expect([check?.passes, passes()]).toEqual([false, false]);
-  expect(check?.sentence).toContain('fails on line 9, which holds without it');
+  expect(check?.sentence).toContain('Line 9 expects the damage (lost = 1)');
 });
 
 test('if the patch is not enough, the check passes with the line that the answer quotes', () => {
@@ -111,7 +111,7 @@ test('a handful of duplicates gets no step in code, unless the check forbids the
 nodes: [n1]
 queues: [{ name: tickets }]
 workloads:
-  - { name: kiosk, publish: { routing_key: tickets, rate: 10/s, stop: 30s, confirms: true } }
+  - { name: kiosk, publish: { routing_key: tickets, rate: 10/s, stop: 30s, confirms: true, republish_unconfirmed: true } }
   - { name: gate, consume: { queue: tickets, prefetch: 10, concurrency: 10, processing_time: 700ms } }
 chaos: [{ at: 4.75s, rabbitmqctl: close_all_connections maintenance, on: n1 }]`;
   const scenario = loadText('ferry.yaml', `name: ferry\n${setup}`)[0]!;

@@ -101,8 +101,8 @@ workloads: [{ name: survey, publish: { routing_key: tiles, rate: 0.2/s, stop: 10
 chaos:
   - { at: 10s, kubectl: scale statefulset/hub --replicas=0 }
   - { at: 90s, kubectl: scale statefulset/hub --replicas=3 }`;
-  expect(listOffered(text(''), 'cluster_down')).toContain('nodes.publishNotReadyAddresses=true');
-  expect(listOffered(text('publishNotReadyAddresses: true,'), 'cluster_down')).toContain(
-    'nodes.podManagementPolicy=Parallel',
+  expect(listOffered(text(''), 'cluster_down')).toContain('nodes.podManagementPolicy=Parallel');
+  expect(listOffered(text('podManagementPolicy: Parallel,'), 'cluster_down')).toContain(
+    'nodes.publishNotReadyAddresses=true',
   );
 });
