@@ -122,6 +122,7 @@ const advice = z.strictObject({
   steps: z.array(step),
   remarks: texts,
   still_open: texts,
+  passes_check: z.boolean().optional(),
   other_runs: otherRuns.optional(),
   set: texts,
   command: z.string(),

@@ -130,6 +130,8 @@ export interface Practice {
   readonly needsNoGain?: true;
   /** True if its lack is a known risk when a node or a link fails. Hardening then adds it. */
   readonly preventsKnownRisk?: true;
+  /** An answer names the services that its fix leaves without it, even if no run has lost a message there. */
+  readonly confirmsOutputs?: true;
   /** True if that risk comes with any other fault too. */
   readonly hardensWithoutFailover?: true;
 }

@@ -133,6 +133,7 @@ const standardSetup = {
   },
   confirmed_outputs: {
     text: 'services that acknowledge only after their output is confirmed',
+    confirmsOutputs: true,
     settings: { confirms: 'any' },
     signs: ['publish_failed'],
     comesWith: ['manual_acks'],

@@ -22,9 +22,13 @@ export function* varyLengths(
 ): Rounds<readonly TriedVariation[] | undefined> {
   const set = sets[0]!;
   const factor = Math.min(seeds, FACTOR_MAX);
-  const known = set.worstAnswer?.variations ?? [];
+  const searched = set.worstAnswer?.variations ?? [];
+  const known = searched.filter(
+    ({ seed, isResized, aim }) =>
+      isResized || aim !== undefined || set.runs.every((run) => run.seed !== seed),
+  );
   // The search for advice has tried some seeds already.
-  const lastSeed = Math.max(set.plan.firstSeed, ...known.map(({ seed }) => seed));
+  const lastSeed = Math.max(set.plan.firstSeed, ...searched.map(({ seed }) => seed));
   const further = yield* tryOtherLengths(set, lastSeed, {
     aimed: RUN_BUDGET.aimed * factor,
     endsPerSeed: 1,
@@ -34,9 +38,9 @@ export function* varyLengths(
   if (known.length + further.length === 0) return undefined;
   const { name: configuration } = cells[0]!;
   const all = [...listWrittenRuns(set, rerun), ...known, ...further];
-  return [
-    ...new Map(all.map((run) => [`${run.seed} ${run.faultSeconds}`, { ...run, configuration }])).values(),
-  ];
+  const identify = ({ seed, faultSeconds, aim }: TriedVariation): string =>
+    JSON.stringify([seed, faultSeconds, aim]);
+  return [...new Map(all.map((run) => [identify(run), { ...run, configuration }])).values()];
 }
 
 /** The worst comes first, since the variations are compared with it. */

@@ -39,6 +39,7 @@ import { isScored } from '../measures/scored-kinds.ts';
 import { testChoices } from './choices.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';
 import { hasDamage, testCheck } from './test-check.ts';
+import { practices, standardPractices } from '../../catalog/rules/practices.ts';
 
 /** Null if nothing went wrong and there is nothing to say. */
 export function* adviseOnFix(context: FixContext, worse?: WorseCase): Steps<FoundAdvice | null> {
@@ -198,7 +199,8 @@ function* listRemains(context: FixContext, compared: readonly PairedRuns[]): Ste
 function listUnconfirmedServices({ searcher }: ChosenFix, patch: Edits): readonly string[] {
   if (!isAboutFailover(searcher.trials.scenario)) return [];
   const changed = listChanges(patch).map(({ path }) => path);
-  return searcher.parts.confirmed_outputs
+  return standardPractices
+    .flatMap((name) => (practices[name].confirmsOutputs ? searcher.parts[name] : []))
     .filter(({ target }) => !changed.includes(target))
     .map(({ entryName }) => entryName);
 }
