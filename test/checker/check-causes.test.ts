@@ -57,3 +57,18 @@ chaos: [{ at: 3s, reset_client: packer }]`);
   expect(judge('channel_lost', { cause: 'published_again' })).toEqual(['cause differs from trace']);
   expect(judge('channel_lost', { at_s: 0 })).toEqual(['time differs from trace']);
 });
+
+test('a message that a limit drops before its confirm has that cause', () => {
+  const { recording, rows } = record(`rabbitmq: "3.12"
+nodes: [oak, elm]
+cluster_partition_handling: pause_minority
+net_ticktime: 8s
+queues: [{ name: orders, declare_on: oak }]
+policies: [{ name: ha, pattern: orders, definition: { ha-mode: all, max-length: 5 } }]
+workloads:
+  - { name: till, publish: { routing_key: orders, via: elm, rate: 1/s, stop: 25s, confirms: true } }
+  - { name: packer, consume: { queue: orders, via: oak } }
+chaos: [{ at: 3s, partition: [elm], for: 30s }]`);
+  expect(rows).toContainEqual(expect.objectContaining({ outcome: 'unconfirmed', cause: 'dropped_by_limit' }));
+  expect(checkCauses(recording)).toEqual([]);
+});

@@ -19,6 +19,7 @@ import { joinFastForwarded } from './join-ranges.ts';
 import type { CauseIndex } from './cause-index.ts';
 import type { Cause } from './cause.ts';
 import { findRedeliveryCause } from './causes-redelivered.ts';
+import type { JobReason } from '../../result/work.ts';
 
 /** A range of rows with the same outcome and cause. `range` is the plain data, and the other fields are its sources. */
 export interface ExplainedRange {
@@ -159,7 +160,7 @@ export class ExplainedTable {
     const clock = publisher && jobs.getPublisherJobs(publisher).clock;
     const isHarmless = HARMLESS.has(outcome);
     const outcomeUs = isHarmless ? lastRedeliveries?.at(-1)?.mark.timeUs : atUs;
-    const reason = (group ?? job)?.reason ?? 'unroutable';
+    const reason = (job && findDiscard(job)) ?? (group ?? job)?.reason ?? 'unroutable';
     // Without a recorded cause, a row shows the job's reason, unless that only repeats its outcome.
     const fallbackCause = isHarmless || reason === 'processed' || reason === 'lost' ? '' : reason;
     const range: OutcomeRange = {
@@ -194,4 +195,11 @@ export class ExplainedTable {
       routes: (publisher && roles.get(publisher.workload.nameId).routes) ?? 1,
     };
   }
+}
+
+/** The limit, TTL or purge that ended a message which its publisher only knows as unconfirmed. */
+function findDiscard({ reason, mark }: NonNullable<RowFate['job']>): JobReason | undefined {
+  return reason === 'unconfirmed'
+    ? [...WITHOUT_LEDGER_CAUSE].find((each) => each === mark?.reason)
+    : undefined;
 }
