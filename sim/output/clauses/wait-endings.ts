@@ -135,7 +135,7 @@ const CLIENT_TEXTS: Readonly<
 
 /** The text for an ending. It leaves out the clients in `named`, because a heading has already named them. */
 export function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<string>): string {
-  const { kind, subjects, client, alarm, rounds, before, heldMessages } = ending;
+  const { kind, subjects, client, alarm, rounds, wasChannelClosed, before, heldMessages } = ending;
   const text =
     client === undefined
       ? (TEXTS[kind as keyof EndingSubjects] as (...all: readonly unknown[]) => string)(...subjects)
@@ -144,7 +144,8 @@ export function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<strin
           alarm ? describeWaitEnding(alarm) : (subjects[0] as string),
           ending,
         );
-  if (rounds !== undefined) return `${text} (${formatTimes(rounds)})`;
+  if (rounds !== undefined)
+    return `${text} (${formatTimes(rounds)}${wasChannelClosed ? '; the broker closed the channel in between' : ''})`;
   if (heldMessages !== undefined)
     return `${text}. Only ${formatCounted(heldMessages, 'message')} ${heldMessages === 1 ? 'was' : 'were'} outstanding, unacknowledged on the dead connection`;
   if (before === undefined) return text;

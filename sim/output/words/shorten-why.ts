@@ -64,5 +64,6 @@ function shortenBlock(block: WhyBlock): WhyBlock {
   const parts = wait?.parts.filter(
     ({ isUnknown, seconds }) => !isUnknown || isSubstantial('outage', seconds),
   );
-  return wait && parts?.length ? { ...block, wait: { ...wait, parts } } : block;
+  // A single part is shown without its length, and would seem to explain the whole wait.
+  return wait && parts && parts.length > 1 ? { ...block, wait: { ...wait, parts } } : block;
 }

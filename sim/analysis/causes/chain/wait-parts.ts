@@ -114,7 +114,10 @@ function splitAtTimer(piece: ResolvedPiece): readonly ResolvedPiece[] {
 function accountsFor(next: EndedPiece, piece: ResolvedPiece): boolean {
   if (next.reason === null) return false;
   if (isTimeout(next.ending)) return next.ending.timer!.fromUs - piece.fromUs < REST_US;
-  return next.step?.line === piece.step?.line || measureSpansUs([piece]) < LONG_WAIT_US;
+  // Several steps can share a line, and a queue that one of them has filled is not full because of another.
+  const hasSameFault =
+    piece.reason?.kind === 'full' ? next.step === piece.step : next.step?.line === piece.step?.line;
+  return hasSameFault || measureSpansUs([piece]) < LONG_WAIT_US;
 }
 
 /** Gives an ending to a piece of a wait that no event ended: its reason, if it has one. */
@@ -149,8 +152,10 @@ function joinAlike(pieces: readonly EndedPiece[]): readonly EndedPiece[] {
     // Pieces that end at about the same time are not rounds, because one event can end several obstacles.
     const isRepeated = !follows(last.untilUs, first.untilUs) && REPEATABLE.has(last.ending.kind);
     const rounds = run.filter((piece) => measureSpansUs([piece]) >= ROUND_MIN_US).length;
+    const [beginsClosed, ...laterClosed] = run.map(({ reason }) => reason?.kind === 'wait_reopen');
+    const wasChannelClosed = !beginsClosed && laterClosed.includes(true);
     const leadingPiece = isRepeated
-      ? { ...last, ending: extendEnding(last.ending, { rounds: Math.max(2, rounds) }) }
+      ? { ...last, ending: extendEnding(last.ending, { rounds: Math.max(2, rounds), wasChannelClosed }) }
       : first;
     return { ...leadingPiece, fromUs: first.fromUs, untilUs: last.untilUs };
   });

@@ -110,6 +110,8 @@ export interface WaitEnding {
   readonly isPlanned?: boolean;
   /** The number of rounds, such as attempts to connect, if this ends the last of several. */
   readonly rounds?: number;
+  /** True if a later round was only needed because the broker closed the client's channel. */
+  readonly wasChannelClosed?: boolean;
   /** For `broker_timeout`: how many messages the dead connection held, if the queue had no others to deliver. */
   readonly heldMessages?: number;
   /** For `client_frozen` and `obstacle`: what the work had waited for until then. */
@@ -180,6 +182,9 @@ export function identifyEnding({
 }
 
 /** The same ending with a further detail. Its settings are dropped, because no single timer decides such a part. */
-export function extendEnding(ending: WaitEnding, detail: Pick<WaitEnding, 'rounds' | 'before'>): WaitEnding {
+export function extendEnding(
+  ending: WaitEnding,
+  detail: Pick<WaitEnding, 'rounds' | 'wasChannelClosed' | 'before'>,
+): WaitEnding {
   return { ...ending, ...detail, settings: [] };
 }

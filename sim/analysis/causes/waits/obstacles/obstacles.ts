@@ -297,13 +297,16 @@ function limitToPieces(
   own: WaitReason,
   main: AlikePieces,
   pieces: readonly ExplainedPiece[],
-  { wants }: HeldPeriod,
+  period: HeldPeriod,
 ): WaitReason {
+  const { wants } = period;
   const others = pieces.filter(
     (piece) => !main.some((each) => each === piece) && !piece.reason?.isUnavailable,
   );
   if ((wants !== 'confirm' && wants !== 'delivery') || measureSpansUs(others) < LONG_WAIT_US) return own;
   const { isUnavailable: _, ...reason } = own;
+  // A queue's bindings are deleted with it, so its return does not show that the deletion has stopped having an effect.
+  if (own.kind === 'queue_deleted' && wants === 'delivery' && !hasResumed(period)) return reason;
   const unknownUs = measureSpansUs(pieces.filter((piece) => piece.reason === null));
   const isPartial = unknownUs >= Math.max(LONG_WAIT_US, measureSpansUs(main));
   return isPartial ? addRemark(reason, { kind: 'partial' }) : reason;

@@ -29,6 +29,7 @@ import { createEnding, type WaitEnding } from '../../evidence/wait-ending.ts';
 import { listOutagePhases } from './node-obstacles.ts';
 import {
   during,
+  follows,
   hasResumed,
   type HeldPeriod,
   intersect,
@@ -226,7 +227,7 @@ export class QueueObstacles {
     };
     const full = records
       .selectSeries(publishRefused, { queue })
-      .map((record) => refusing(record, state('full', { queue })));
+      .map((record) => this.cutAtOutage(refusing(record, state('full', { queue })), record, period));
     const dropped = records.listSeries(publishDropped).flatMap((record) => {
       const { node, rule } = records.read(record, publishDropped);
       if (workloads.length > 0 && !hasServed(node, record)) return [];
@@ -236,6 +237,25 @@ export class QueueObstacles {
       return isFull ? refusing(record, state('full', { queue })) : [];
     });
     return [...dropped, ...full];
+  }
+
+  /** Refusals that stop because their queue goes down explain none of its outage, and their end has freed nothing. */
+  private cutAtOutage(refusals: WaitObstacle, { pauses }: LoggedRecord, period: HeldPeriod): WaitObstacle {
+    if (period.wants !== 'confirm') return refusals;
+    const cuts = this.history
+      .queue(period.queue)
+      .outages.filter(({ fromUs }) => fromUs > period.fromUs && fromUs < period.untilUs)
+      .flatMap(({ fromUs }) =>
+        pauses
+          .filter((pause) => pause.fromUs <= fromUs && fromUs < pause.untilUs)
+          .map(({ untilUs }) => ({ fromUs, untilUs })),
+      );
+    return {
+      ...refusals,
+      spans: subtractSpans(refusals.spans, cuts),
+      findEnding: (timeUs) =>
+        cuts.some(({ fromUs }) => follows(timeUs, fromUs)) ? undefined : refusals.findEnding?.(timeUs),
+    };
   }
 
   /** A quorum queue has nothing to deliver while the channels of its publishers cannot register with it (QQ-10). */
