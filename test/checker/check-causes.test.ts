@@ -72,3 +72,18 @@ chaos: [{ at: 3s, partition: [elm], for: 30s }]`);
   expect(rows).toContainEqual(expect.objectContaining({ outcome: 'unconfirmed', cause: 'dropped_by_limit' }));
   expect(checkCauses(recording)).toEqual([]);
 });
+
+test('a dead letter that goes straight to a consumer with automatic acks has arrived', () => {
+  const { recording, rows } = record(`rabbitmq: "4.2"
+nodes: [oak, elm]
+net_ticktime: 8s
+queues:
+  - { name: orders, declare_on: oak }
+  - { name: later, declare_on: oak, arguments: { x-message-ttl: 1000, x-dead-letter-exchange: "", x-dead-letter-routing-key: orders } }
+workloads:
+  - { name: till, publish: { routing_key: later, via: oak, rate: 1/s, stop: 12s, confirms: true } }
+  - { name: packer, consume: { queue: orders, via: elm, ack: auto } }
+chaos: [{ at: 3s, partition: [elm], for: 20s }]`);
+  expect(rows).toContainEqual(expect.objectContaining({ outcome: 'lost', cause: 'auto_acked' }));
+  expect(checkCauses(recording)).toEqual([]);
+});

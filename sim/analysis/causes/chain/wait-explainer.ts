@@ -129,6 +129,7 @@ function dropIdleAttempts(pieces: readonly ResolvedPiece[]): readonly ResolvedPi
   return pieces.map((piece, nth) => {
     const next = pieces[nth + 1];
     if (piece.ending?.kind !== 'net_setup_timeout' || !next?.reason) return piece;
+    if (measureSpansUs([next]) < LONG_WAIT_US) return piece;
     const wasThere = ({ fromUs, untilUs }: Span): boolean =>
       fromUs < piece.untilUs - SHORT_WAIT_US && untilUs >= piece.untilUs + LONG_WAIT_US;
     const isIdle = next.path.every(({ obstacle }) => obstacle.spans.some(wasThere));

@@ -130,6 +130,9 @@ export const asDeadLetters: LossCauseRows = [
   },
 ];
 
+/** A queue does not store a message that it hands straight to a consumer with automatic acks, but it has arrived. */
+const isUndeliveredLetter = all(isDeadLetter, not(wasStored), not(autoAcked));
+
 /** Rows for dead letters that were routed to a queue, and that it never stored. */
 export const asUnstoredLetters: LossCauseRows = [
   {
@@ -143,8 +146,7 @@ export const asUnstoredLetters: LossCauseRows = [
     kind: 'dead_letter_home_out_of_reach',
     identity: ['home', 'node', 'queue'],
     when: all(
-      isDeadLetter,
-      not(wasStored),
+      isUndeliveredLetter,
       (message) => !['', message.decision?.node ?? ''].includes(findHomeNode(message)),
     ),
     at: whenUnreachable,
@@ -154,7 +156,7 @@ export const asUnstoredLetters: LossCauseRows = [
   {
     kind: 'dead_letter_never_arrived',
     identity: ['queue'],
-    when: all(isDeadLetter, not(wasStored)),
+    when: isUndeliveredLetter,
     at: whenUnreachable,
     hazard: 'HAZ-27',
     rule: 'BRK-40',

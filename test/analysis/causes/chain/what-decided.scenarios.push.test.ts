@@ -63,3 +63,20 @@ chaos:
   );
   expect(parts!.map(({ kind }) => kind)).toEqual(['partition_ended', 'autoheal_restart']);
 });
+
+test('a failed attempt to connect ends a part if the work resumes with it', () => {
+  const { parts } = findProblem(
+    `rabbitmq: "3.10"
+seed: 7
+nodes: [oak, elm, ash]
+net_ticktime: 5s
+queues: [{ name: orders, declare_on: ash }]
+policies: [{ name: ha, pattern: orders, definition: { ha-mode: all } }]
+workloads:
+  - { name: till, publish: { routing_key: orders, via: oak, rate: 1/s, stop: 40s, confirms: true } }
+  - { name: packer, consume: { queue: orders, via: oak, ack: auto } }
+chaos: [{ at: 10s, cut: [oak, ash], for: 30s }]`,
+    'wait:packer',
+  );
+  expect(parts!.map(({ kind }) => kind)).toEqual(['net_tick_timeout', 'net_setup_timeout']);
+});
