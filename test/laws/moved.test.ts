@@ -44,6 +44,14 @@ test.each([
   expect(tallies[0]).toMatchObject({ trials: 1, failures });
 });
 
+test('the law Moved does not move the start of a node with a step that restarts a client', () => {
+  const text = TEXT.replace('reconnect: 30s', 'reconnect: 1s')
+    .replace('for: 2s }', 'for: 20s }\n  - { at: 2s, restart_client: mailer, downtime: 24s }')
+    .replace('chaos:', '  - { name: mailer, consume: { queue: mails } }\nchaos:');
+  const { tallies, violations } = checkMoved(new AnswerTrial(text), runWithSources);
+  expect([tallies[0]!.trials > 0, violations]).toEqual([true, []]);
+});
+
 test('the law Timed rejects a timeout that ends a part before it could expire', () => {
   const trial = new AnswerTrial(TEXT);
   const { run } = trial.recording;

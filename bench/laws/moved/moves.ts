@@ -53,6 +53,9 @@ const ONSETS: ReadonlySet<string> = new Set([
   'channel_gave_up',
 ]);
 
+/** Steps that act on a client or on one member of a queue, and so neither stop nor start a node. */
+const NODELESS_VERBS = ['restart_client', 'freeze_client', 'crash', 'dependency_down', 'stop_member'];
+
 /** Halves the timer that ended the part, or brings forward the step that did. Null if the scenario has neither. */
 export function moveEvent(
   data: IncidentData,
@@ -105,8 +108,10 @@ function setPath(data: IncidentKeys, path: string, value: unknown): void {
 /** Moves the step halfway to the beginning of its fault, or of the wait if that is later. */
 function moveStep(data: IncidentData, wait: DividedWait, part: WaitPart): EventMove | null {
   const steps = data.chaos ?? [];
+  const canCause = (step: IncidentKeys): boolean =>
+    !part.kind.startsWith('node_') || NODELESS_VERBS.every((verb) => !(verb in step));
   const past = steps
-    .flatMap((step, nth) => listMoments(step, nth, steps))
+    .flatMap((step, nth) => (canCause(step) ? listMoments(step, nth, steps) : []))
     .filter(({ time }) => time <= part.until + SAME_MOMENT_SECONDS)
     .toSorted((a, b) => b.time - a.time);
   const fitting = past.filter(({ isRepair }) => isRepair !== ONSETS.has(part.kind));
