@@ -69,6 +69,23 @@ chaos: [{ at: 15s, kill: oak, for: 2s }]
   });
 });
 
+test('the law Witnessed rejects a conclusion that is dated before its event', () => {
+  const trial = new AnswerTrial(`name: wrong-order
+rabbitmq: "3.13"
+nodes: [oak, elm]
+queues: [{ name: mails, declare_on: oak }]
+workloads: [{ name: web, publish: { routing_key: mails, via: oak, rate: 1/s, stop: 70s, confirms: true } }]
+chaos: [{ at: 5s, kill: oak, for: 15s }, { at: 10s, kill: elm, for: 45s }]
+`);
+  expect(applyLaws(trial, ['witnessed']).violations).toEqual([]);
+  const { links } = trial.recording.run.result.answer.chain!;
+  const conclusion = links.find(({ kind }) => kind === 'found_waitedForTables')!;
+  Object.assign(conclusion, { time: conclusion.time - 2 });
+  expect(applyLaws(trial, ['witnessed']).violations).toContainEqual(
+    expect.objectContaining({ kind: 'event at another time: found_waitedForTables' }),
+  );
+});
+
 test('a draw can be given a second fault', () => {
   expect(drawSystemIncident(1, 0, 2).data.chaos).toHaveLength(2);
   expect(drawIncident(1, 0, 2).text).not.toBe(drawIncident(1, 0, 1).text);
