@@ -61,6 +61,8 @@ const TEXTS: { readonly [Kind in keyof EndingSubjects]: (...subjects: EndingSubj
   node_booted: (node) => `until ${node} had booted`,
   table_source_started: (peer, node) =>
     `until ${peer} was started again, because ${node} could not boot without its Mnesia tables`,
+  boot_peer_reached: (node, peer) =>
+    `until ${node} could reach ${peer} again, without which it could not finish booting`,
   node_paused: (node) => `until ${node} declared its peers down and paused`,
   autoheal_restart: (node) => `until autoheal restarted ${node}`,
   alarm_cleared: (node, resource) => `until ${node} cleared its ${resource} alarm`,

@@ -37,7 +37,7 @@ export class WaitExplainer {
       const reason = (piece.ending ? null : concurrent) ?? piece.reason;
       return {
         ...piece,
-        step: (concurrent && findStep(listRecords(concurrent), this.history)) ?? piece.step,
+        step: (concurrent && findStep(listRecords(concurrent), this.history)) ?? this.findFault(piece),
         reason: getOrInsert(resolved, reason, () => this.resolve(reason)),
       };
     });
@@ -50,6 +50,12 @@ export class WaitExplainer {
 
   explainHeldDelivery(period: HeldPeriod): Reason | null {
     return this.resolve(this.obstacles.explainHeldDelivery(period));
+  }
+
+  /** A piece belongs to the fault behind its ending. A later fault that finds a timer running does not prolong it. */
+  private findFault({ ending, step, fromUs }: ExplainedPiece): ExplainedPiece['step'] {
+    const ofEnding = ending?.because === undefined ? null : this.history.behind(ending.because, 'step');
+    return ofEnding !== null && ofEnding.timeUs <= fromUs + SHORT_WAIT_US ? ofEnding : step;
   }
 
   /** A timer cannot expire while its node is frozen, so it only explains the time after the freeze. */

@@ -2,15 +2,16 @@
 import { SECOND_US } from '../../../time.ts';
 import type { LocateSetting } from '../../../scenario/queries/setting-places.ts';
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';
-import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
+import { LONG_WAIT_US, SHORT_WAIT_US } from '../../facts/messages/accounts.ts';
 import type { LaneWait } from '../../result/lanes.ts';
 import type { WaitDivision, WaitPart } from '../../result/wait-parts.ts';
 import {
   createEnding,
   extendEnding,
   identifyEnding,
-  type WaitEnding,
+  isRepair,
   isTimeout,
+  type WaitEnding,
 } from '../evidence/wait-ending.ts';
 import { follows, measureSpansUs } from '../waits/obstacles/obstacle.ts';
 import type { ResolvedPiece } from './wait-explainer.ts';
@@ -84,19 +85,43 @@ export function joinPieces(
  */
 function endPieces(pieces: readonly ResolvedPiece[], end: LaneWait['end']): readonly EndedPiece[] {
   const ended: EndedPiece[] = [];
-  for (const piece of pieces.toReversed().flatMap(splitAtTimer)) {
+  for (const each of pieces.toReversed().flatMap(splitAtTimer)) {
     const next = ended.at(-1);
+    const isIdle = end !== 'recovered' && next !== undefined && isIdleRepair(each, ended[0]!);
+    const piece = isIdle ? { ...each, ending: undefined } : each;
     const goesOn = piece.reason !== null && piece.ending === undefined && next !== undefined;
     const isMoment = next !== undefined && piece.reason === null && follows(piece.untilUs, piece.fromUs);
-    if (isMoment || (goesOn && accountsFor(next, piece)))
+    // The events between an idle repair and the last piece are brief, and must not take over its time.
+    const mayJoin = goesOn && (!isIdle || ended.length === 1);
+    if (isMoment || (mayJoin && accountsFor(next, piece)))
       ended[ended.length - 1] = { ...next, fromUs: piece.fromUs };
-    else if (goesOn) ended.push(endWithReason(piece));
+    else if (goesOn || (end === 'recovered' && isLeftBehind(piece, pieces[0]!)))
+      ended.push(endWithReason(piece));
     else {
       const ending = findEnding(piece, next === undefined ? end : 'recovered');
       ended.push({ ...piece, ending: ending.kind === 'no_heartbeat' ? ending : { timer: piece, ...ending } });
     }
   }
   return ended.toReversed();
+}
+
+/** A repair has freed nothing if the work then waits long and in vain, and no other fault is to blame for that. */
+function isIdleRepair({ ending, step, untilUs }: ResolvedPiece, last: EndedPiece): boolean {
+  if (ending === undefined || !isRepair(ending) || last.fromUs - untilUs >= LONG_WAIT_US) return false;
+  return (last.step === null || last.step === step) && measureSpansUs([last]) >= LONG_WAIT_US;
+}
+
+/**
+ * True if the work resumed although its obstacle lasted, as a consumer does that leaves one side of a split-brain. An
+ * obstacle that is older than the wait does not count, because the work had gone on despite it.
+ */
+function isLeftBehind({ ending, reason }: ResolvedPiece, first: ResolvedPiece): boolean {
+  return ending === undefined && reason !== null && reason.timeUs >= first.fromUs - SHORT_WAIT_US;
+}
+
+/** True if the piece's fault came so long after this time that it cannot stand for the wait since then. */
+function hasLaterFault({ step }: ResolvedPiece, fromUs: number): boolean {
+  return step !== null && step.timeUs - fromUs >= LONG_WAIT_US;
 }
 
 /** Splits off the time before a piece's timer was started. The later piece comes first. */
@@ -112,12 +137,9 @@ function splitAtTimer(piece: ResolvedPiece): readonly ResolvedPiece[] {
 
 /** True if what ended `next` also explains the piece before it: its timer was already running, or it has that fault. */
 function accountsFor(next: EndedPiece, piece: ResolvedPiece): boolean {
-  if (next.reason === null) return false;
+  if (next.reason === null || hasLaterFault(next, piece.fromUs)) return false;
   if (isTimeout(next.ending)) return next.ending.timer!.fromUs - piece.fromUs < REST_US;
-  // Several steps can share a line, and a queue that one of them has filled is not full because of another.
-  const hasSameFault =
-    piece.reason?.kind === 'full' ? next.step === piece.step : next.step?.line === piece.step?.line;
-  return hasSameFault || measureSpansUs([piece]) < LONG_WAIT_US;
+  return next.step === piece.step || measureSpansUs([piece]) < LONG_WAIT_US;
 }
 
 /** Gives an ending to a piece of a wait that no event ended: its reason, if it has one. */
@@ -144,7 +166,7 @@ function joinAlike(pieces: readonly EndedPiece[]): readonly EndedPiece[] {
   const runs: EndedPiece[][] = [];
   for (const piece of pieces) {
     const last = runs.at(-1);
-    if (last && identifyEnding(last[0]!.ending) === identifyEnding(piece.ending)) last.push(piece);
+    if (last && endAlike(last.at(-1)!, piece)) last.push(piece);
     else runs.push([piece]);
   }
   return runs.map((run) => {
@@ -159,6 +181,13 @@ function joinAlike(pieces: readonly EndedPiece[]): readonly EndedPiece[] {
       : first;
     return { ...leadingPiece, fromUs: first.fromUs, untilUs: last.untilUs };
   });
+}
+
+/** The ends of two faults are different events, even if they have the same words. */
+function endAlike(before: EndedPiece, piece: EndedPiece): boolean {
+  const isOtherRepair =
+    isRepair(piece.ending) && before.step !== piece.step && !follows(before.untilUs, piece.untilUs);
+  return !isOtherRepair && identifyEnding(before.ending) === identifyEnding(piece.ending);
 }
 
 function joinUnknown(parts: readonly EndedPiece[]): readonly EndedPiece[] {
@@ -179,7 +208,7 @@ function listDecidingTimers(part: EndedPiece): WaitEnding['settings'] {
 
 /**
  * Adds small pieces to the next large one, so that each part still ends when its text says. Small pieces that are long
- * enough together form a part of their own, and so do those that would make a timer seem longer than it is.
+ * enough together form a part of their own, and so do those that would make a timer or a fault seem longer than it is.
  */
 function mergeSmall(pieces: readonly EndedPiece[], leastUs: number): readonly EndedPiece[] {
   const parts: EndedPiece[] = [];
@@ -204,15 +233,16 @@ function mergeSmall(pieces: readonly EndedPiece[], leastUs: number): readonly En
 }
 
 /**
- * True if `piece` ends with a timeout, and would be noticeably longer with the pieces before it. An unexplained first
- * piece does not count, because a wait begins with the last success, a turn before the work stops.
+ * True if the pieces before `piece` would noticeably prolong its timeout, or began long before its fault. An
+ * unexplained first piece does not count, because a wait begins with the last success, a turn before the work stops.
  */
 function inflates(before: readonly EndedPiece[], piece: EndedPiece, first: EndedPiece): boolean {
   const counted = before.filter((each) => each !== first || each.reason !== null);
+  if (counted.length > 0 && hasLaterFault(piece, counted[0]!.fromUs)) return true;
   return isTimeout(piece.ending) && measureSpansUs(counted) >= REST_US;
 }
 
-/** One part for these small pieces, or two if they end with a timer that ran for only some of them. */
+/** One part for these small pieces, or two if they end with a timer or a fault that covers only some of them. */
 function divideSmall(pieces: readonly EndedPiece[], first: EndedPiece): readonly EndedPiece[] {
   const last = findLastKnown(pieces);
   const before = pieces.slice(0, pieces.indexOf(last));

@@ -1,4 +1,5 @@
 /** What can end a part of a wait, as data. `clauses/wait-endings.ts` has the words. */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { PodPeriod } from '../../facts/cluster/pod-history.ts';
 import type { SettingCitation } from '../../facts/cluster/record-log.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
@@ -34,6 +35,7 @@ export interface EndingSubjects {
   node_resumed: [node: string];
   node_booted: [node: string];
   table_source_started: [peer: string, node: string];
+  boot_peer_reached: [node: string, peer: string];
   node_paused: [node: string];
   autoheal_restart: [node: string];
   alarm_cleared: [node: string, resource: string];
@@ -120,6 +122,8 @@ export interface WaitEnding {
   readonly series?: { readonly ending: WaitEnding; readonly untilUs: number };
   /** The setting of the timer that ran out, as the record of the wait cites it. */
   readonly settings: readonly SettingCitation[];
+  /** A record of the fault that started the timer, or that ended with this event. */
+  readonly because?: RecordNumber | undefined;
   /** When that timer ran. If it is absent, the timer ran for the whole piece. */
   readonly timer?: Span;
 }
@@ -162,6 +166,29 @@ const TIMERS: ReadonlySet<WaitEnding['kind']> = new Set([
 /** True if a timer ran out, which explains no time before it was started. */
 export function isTimeout({ kind }: WaitEnding): boolean {
   return TIMERS.has(kind);
+}
+
+const REPAIRS: ReadonlySet<WaitEnding['kind']> = new Set([
+  'partition_ended',
+  'fault_ended',
+  'retransmission',
+  'nodes_reconnected',
+  'peer_reached',
+  'node_started',
+  'node_thawed',
+  'node_resumed',
+  'node_booted',
+  'autoheal_restart',
+  'split_brain_ended',
+  'leader_elected',
+  'election_ended',
+  'quorum_back',
+  'queue_back',
+]);
+
+/** True if a fault ended, or the cluster recovered from one. */
+export function isRepair({ kind }: WaitEnding): boolean {
+  return REPAIRS.has(kind);
 }
 
 /** The node on which the timer ran. Undefined for other endings. */

@@ -104,6 +104,7 @@ export class ClientObstacles {
           const wait = alike.findLast(({ untilUs }) => follows(timeUs, untilUs));
           const delayUs = findLongestDelayUs(workload);
           if (wait === undefined) return this.phases.describeLastDelay(client, alike, timeUs, delayUs);
+          if (kind === 'blocked' && this.isBlockedAgain(wait, alike)) return undefined;
           const ending = this.phases.describeEnd(client, wait, delayUs);
           // An alarm only stops the deliveries of a client that also publishes on the same connection.
           const isShared =
@@ -115,6 +116,13 @@ export class ClientObstacles {
         },
       };
     });
+  }
+
+  /** The end of a blocked connection frees nothing if the same alarm blocks the client's next one. */
+  private isBlockedAgain(wait: RecordedWait, blocks: readonly RecordedWait[]): boolean {
+    const alarm = this.history.behind(wait.record.number, 'alarm');
+    if (alarm === null || alarm.untilUs <= wait.untilUs) return false;
+    return blocks.some(({ fromUs, untilUs }) => untilUs > wait.untilUs && fromUs < alarm.untilUs);
   }
 
   /** Fits the client's waits to the attempts and restarts that it has recorded. */

@@ -206,7 +206,7 @@ export class NetworkObstacles {
   }
 
   private describeTimeout(silence: RecordedWait): WaitEnding {
-    return { ...this.nameTimeout(silence), timer: silence };
+    return { ...this.nameTimeout(silence), timer: silence, because: silence.record.number };
   }
 
   private nameTimeout({ subject: host, on: peer, record, fromUs, untilUs }: RecordedWait): WaitEnding {

@@ -9,6 +9,7 @@ import type { QueueWithType } from '../../evidence/queue-with-type.ts';
 import { createEnding, type WaitEnding } from '../../evidence/wait-ending.ts';
 import { createReason, type WaitReason } from '../../evidence/wait-reason.ts';
 import { state } from '../../evidence/reasons/reason-table.ts';
+import { listBootWaits } from './boot-obstacles.ts';
 import { during, follows, intersect, type WaitObstacle } from './obstacle.ts';
 
 /** The states through which a node goes until it runs again. They divide a wait into parts, but give no reason. */
@@ -20,32 +21,8 @@ export function listOutagePhases(history: History, node: string, period: Span): 
     .map((span) => ({
       ...during([span], () => describeStateEnd(history, node, span)),
       listBehind: () =>
-        span.state === 'down' ? listPodPhases(history, node, false) : listTableWaits(history, node, span),
+        span.state === 'down' ? listPodPhases(history, node, false) : listBootWaits(history, node, span),
     }));
-}
-
-/** The periods in which a booting node waited for a peer with its Mnesia tables to be started (CLU-12). */
-function listTableWaits(history: History, node: string, boot: NodeStateSpan): readonly WaitObstacle[] {
-  return (boot.tableWait?.peers ?? []).flatMap((peer) => {
-    const { states, outages } = history.node(peer);
-    const [outage] = outages.at(boot.fromUs);
-    const start = states.all.find(({ state, fromUs }) => state === 'booting' && fromUs > boot.fromUs);
-    const untilUs = start?.fromUs ?? Infinity;
-    // A boot that succeeded without this peer has got its tables from another one.
-    const wasNeeded = untilUs <= boot.untilUs || history.node(node).at(boot.untilUs) !== 'running';
-    if (outage === undefined || !wasNeeded) return [];
-    const ownOutages = history.node(node).outages.at(boot.fromUs);
-    return {
-      ...during([{ fromUs: boot.fromUs, untilUs }], () => createEnding('table_source_started', [peer, node])),
-      explain: () =>
-        createReason(
-          history,
-          state('waitedForTables', { node, peer }),
-          { timeUs: boot.fromUs, number: outage.number },
-          ownOutages.map(({ number }) => number),
-        ),
-    };
-  });
 }
 
 /** The periods in which none of these nodes ran. */
@@ -82,16 +59,22 @@ export function listBlackoutObstacles(
   });
 }
 
-/** Describes what ended this state of the node. Undefined if a further fault ended it. */
+/** Describes what ended this state of the node. Undefined if a further fault ended it, or a boot failed. */
 function describeStateEnd(
   history: History,
   node: string,
-  { state, untilUs }: NodeStateSpan,
+  { state, fromUs, untilUs }: NodeStateSpan,
 ): WaitEnding | undefined {
   const next = history.node(node).at(untilUs);
   if (next === 'down' || next === 'frozen') return undefined;
-  if (state === 'booting') return createEnding('node_booted', [node]);
-  if (state === 'frozen') return createEnding('node_thawed', [node]);
+  if (state === 'booting') return next === 'running' ? createEnding('node_booted', [node]) : undefined;
+  if (state === 'frozen') {
+    const freeze = history
+      .node(node)
+      .outages.at(fromUs)
+      .find(({ how }) => how === 'frozen');
+    return { ...createEnding('node_thawed', [node]), because: freeze?.number };
+  }
   return createEnding(state === 'paused' ? 'node_resumed' : 'node_started', [node]);
 }
 

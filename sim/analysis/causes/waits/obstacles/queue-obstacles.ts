@@ -157,16 +157,22 @@ export class QueueObstacles {
           return { ...reason, written };
         };
         const listBehind = (held: Span): readonly WaitObstacle[] =>
-          // Members that were still down afterwards are left out, because the first one to return restored the quorum.
-          lost.missing
-            .filter((node) => history.node(node).outages.at(lost.span.untilUs + SHORT_WAIT_US).length === 0)
-            .flatMap((node) => listOutagePhases(history, node, held));
+          this.listReturned(lost).flatMap((node) => listOutagePhases(history, node, held));
         return {
           ...during([lost.span], () => createEnding('quorum_back', [this.identify(queue.name)])),
           explain,
           listBehind,
         };
       });
+  }
+
+  /** The members whose return restored the quorum. If none ran by then, one has voted before the end of its boot. */
+  private listReturned({ missing, span }: LostQuorum): readonly string[] {
+    const nodes = missing.map((name) => this.history.node(name));
+    const running = nodes.filter(({ outages }) => outages.at(span.untilUs + SHORT_WAIT_US).length === 0);
+    const returned =
+      running.length > 0 ? running : nodes.filter((node) => node.at(span.untilUs) === 'booting');
+    return returned.map(({ name }) => name);
   }
 
   /** A service that declares the queue to which it publishes is held up by that queue's outages (CLI-22). */
