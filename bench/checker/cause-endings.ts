@@ -198,7 +198,6 @@ const ENDINGS: Table<CopyEnding> = [
     [
       'full_in_silence',
       'full',
-      'over_limit',
       'record_without_process',
       'queue_went_with_user',
       'queue_went_with_node',
@@ -238,6 +237,7 @@ const ENDINGS: Table<CopyEnding> = [
       'returned',
     ],
   ],
+  [['refused', 'discarded'], ['over_limit']],
   [['unroutable', 'taken'], ['routed_nowhere_by_link']],
   [
     ['unroutable', 'destroyed', 'vanished', 'refused'],

@@ -91,7 +91,7 @@ export function checkCauses(
   for (const row of rows) {
     // Messages that were never sent have no trace. The first message of a fast-forwarded range stands for it.
     const message = UNDAMAGED.has(row.outcome) ? undefined : messages.get(row.message.split('..')[0]!);
-    const violation = message && checkRow(row, traceCourse(message, row.queue, recording), recording);
+    const violation = message && checkRow(row, traceCourse(message, row, recording), recording);
     const key = `${violation?.kind} ${row.outcome} ${row.cause}`;
     if (violation && !found.has(key)) found.set(key, violation);
   }
@@ -155,15 +155,22 @@ const groupRetries = perRecording(({ attempts }) =>
   ),
 );
 
-/** A retry is another message for the same job. The copies of other subscribers do not count. */
-function traceCourse(message: TrackedMessage, queue: string, recording: RunRecording): Course {
+/**
+ * A retry is another message for the same job. The copies of other subscribers only count for an unconfirmed message,
+ * because any of its queues can withhold the confirm.
+ */
+function traceCourse(
+  message: TrackedMessage,
+  { queue, outcome }: OutcomeRow,
+  recording: RunRecording,
+): Course {
   const messages = new Set([message]);
   for (const each of messages)
     for (const [retry] of groupRetries(recording).get(each) ?? []) messages.add(retry);
   const all = [...messages].flatMap(({ copies }) => copies);
   const own = new Set(all.filter((copy) => copy.queue === queue));
   for (const copy of own) for (const next of recording.attempts.moves.get(copy) ?? []) own.add(next);
-  const copies = own.size === 0 || messages.size > 1 ? all : [...own];
+  const copies = own.size === 0 || messages.size > 1 || outcome === 'unconfirmed' ? all : [...own];
   // The record of a dropped dead letter names the queue that it was meant for.
   const isOfOthers = ({ type, queue: name }: TracedRecord): boolean =>
     ENDING_OF_RECORD[type] !== 'letter_dropped' &&
