@@ -165,6 +165,8 @@ export class Outcomes {
     const unreachable = copies.find((_, index) => copyOutcomes[index] === 'unreachable');
     if (unreachable !== undefined) {
       counts[metric] += count;
+      if (!isConfirmed && hasFlag(flags, IdFlag.nacked))
+        this.indexLostCopies(stretch, copyOutcomes, unreachable.account.queue.name, stretch);
       return this.countUnreachable(unreachable, stretch);
     }
     // A message that was delivered with automatic acknowledgement had left its queue before the run ended.
@@ -189,7 +191,8 @@ export class Outcomes {
         : found;
       counts[metric] += range.to - range.from;
       const group = this.groups.add(cause, queue, range, isConfirmed);
-      if (!isAfterEnd) this.indexOtherCopies(stretch, copyOutcomes, queue, range);
+      if (!isAfterEnd && queue !== '' && (isConfirmed || !publisher.hasConfirms))
+        this.indexLostCopies(stretch, copyOutcomes, queue, range);
       for (const part of this.series.settleLoss(group, cause, range, isConfirmed))
         this.lossClock.add(publisher, {
           from: part.from,
@@ -204,16 +207,15 @@ export class Outcomes {
   }
 
   /**
-   * A message that all its queues lost counts under the `deciding` one, but each subscriber needs its own queue's
-   * cause.
+   * A message counts under one `deciding` queue, but each subscriber needs its own queue's cause. So does a nack if
+   * another queue holds the message out of reach.
    */
-  private indexOtherCopies(
+  private indexLostCopies(
     stretch: MessageRange,
     copyOutcomes: readonly CopyFate[],
     deciding: string,
     range: IdRange,
   ): void {
-    if (deciding === '' || (!stretch.isConfirmed && stretch.publisher.hasConfirms)) return;
     for (const [nth, copy] of stretch.copies.entries()) {
       if (copyOutcomes[nth] !== 'lost' || copy.account.queue.name === deciding) continue;
       const { cause, queue, hasGoneOn } = this.losses.judgeCopy(copy, stretch, stretch.publishEnd);

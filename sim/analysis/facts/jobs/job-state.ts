@@ -122,6 +122,11 @@ export function decideState(
       state: 'parked',
       reason: kept.isSetAside ? 'set_aside' : 'no_consumer',
       queue: kept.queue,
+      // It is parked by its move to that queue. A replica or another copy that ends later changes nothing.
+      mark: stops.reduce<JobMark | null>(
+        (latest, { mark, targets }) => (targets.has(kept) ? pickLater(latest, mark) : latest),
+        null,
+      ),
       ...(lacks !== null && { lineageBreak: { kind: 'retry_never_returns', lacks } }),
     };
   }

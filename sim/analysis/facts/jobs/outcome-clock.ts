@@ -14,6 +14,7 @@ export class OutcomeClock {
   findUs(job: TracedJob, { decision }: JobOrigin, publishedUs: number, message?: MessageKey): number {
     const { state, mark, repeatedUs } = job;
     if (state === 'waiting' || state === 'refused') return publishedUs;
+    if (state === 'parked') return job.reason === 'set_aside' ? (mark?.timeUs ?? publishedUs) : publishedUs;
     const ownUs = state === 'processed_repeatedly' ? repeatedUs : message && this.findLossUs(job, message);
     return Math.max(publishedUs, ownUs ?? mark?.timeUs ?? decision?.timeUs ?? 0);
   }
