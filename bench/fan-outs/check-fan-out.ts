@@ -12,7 +12,7 @@ export function checkFanOut(seed: number): {
   const { scenario, culprit, healthy } = drawFanOut(seed);
   const { result } = simulate(parse(JSON.stringify(scenario))[0]!);
   const { blocks } = arrangeWhy(result.answer, Infinity, true);
-  const why = blocks.flatMap(({ lines }) => lines.map(({ text }) => text));
+  const why = blocks.flatMap(({ lines, wait }) => [...lines, ...(wait?.parts ?? [])].map(({ text }) => text));
   const blamed = healthy.filter((name) =>
     why.some((line) => line.split(`"${culprit}"`)[0]!.includes(`"${name}"`)),
   );

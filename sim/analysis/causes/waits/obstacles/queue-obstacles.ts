@@ -239,7 +239,9 @@ export class QueueObstacles {
       if (workloads.length > 0 && !hasServed(node, record)) return [];
       if (Number(rule) === QQ_10.index)
         return refusing(record, state('refusesPublishes', { node, protocols: listProtocols(workloads) }));
-      const isFull = Number(rule) === QQ_15.index && workloads.length > 0;
+      // The record names the full queue only through the limit that it cites.
+      const { subject = queue } = record.settings[0] ?? {};
+      const isFull = Number(rule) === QQ_15.index && workloads.length > 0 && subject === queue;
       return isFull ? refusing(record, state('full', { queue })) : [];
     });
     return [...dropped, ...full];
