@@ -87,3 +87,34 @@ chaos: [{ at: 3s, partition: [elm], for: 20s }]`);
   expect(rows).toContainEqual(expect.objectContaining({ outcome: 'lost', cause: 'auto_acked' }));
   expect(checkCauses(recording)).toEqual([]);
 });
+
+test('a message that automatic acks lose is not dated by its later loss in another queue', () => {
+  const { recording, rows } = record(`rabbitmq: "3.13"
+seed: 99
+nodes: [mq1, mq2, mq3]
+cluster_partition_handling: autoheal
+net_ticktime: 10s
+exchanges: [{ name: events, type: fanout }]
+queues: [{ name: orders, declare_on: mq1 }, { name: audit, declare_on: mq2 }]
+bindings: [{ source: events, destination: orders }, { source: events, destination: audit }]
+policies: [{ name: ha, pattern: ".", definition: { ha-mode: all } }]
+workloads:
+  - { name: till, publish: { exchange: events, via: mq1, rate: 2/s, stop: 30s, confirms: true } }
+  - { name: packer, consume: { queue: orders, via: mq3, ack: auto } }
+  - { name: auditor, consume: { queue: audit, via: mq3 } }
+chaos: [{ at: 10s, partition: [mq1], for: 12s }]`);
+  const first = rows.filter(({ message }) => message === 'till-20');
+  expect(first.map(({ cause }) => cause).toSorted()).toEqual(['auto_acked', 'autoheal']);
+  expect(checkCauses(recording)).toEqual([]);
+});
+
+test('a message that the reader of a stream sets aside is dated by that move', () => {
+  const { recording, rows } = record(`rabbitmq: "4.2"
+nodes: [oak]
+queues: [{ name: work, type: stream }, { name: failed }]
+workloads:
+  - { name: till, publish: { routing_key: work, rate: 1/s, stop: 5s, confirms: true } }
+  - { name: packer, consume: { queue: work, prefetch: 10, processing_time: 3s, poison: 100%, retry: { attempts: 1 }, error_queue: failed } }`);
+  expect(rows).toContainEqual(expect.objectContaining({ outcome: 'parked', cause: 'set_aside' }));
+  expect(checkCauses(recording)).toEqual([]);
+});

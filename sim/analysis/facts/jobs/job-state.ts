@@ -122,11 +122,7 @@ export function decideState(
       state: 'parked',
       reason: kept.isSetAside ? 'set_aside' : 'no_consumer',
       queue: kept.queue,
-      // It is parked by its move to that queue. A replica or another copy that ends later changes nothing.
-      mark: stops.reduce<JobMark | null>(
-        (latest, { mark, targets }) => (targets.has(kept) ? pickLater(latest, mark) : latest),
-        null,
-      ),
+      mark: findMove(home, stops, kept),
       ...(lacks !== null && { lineageBreak: { kind: 'retry_never_returns', lacks } }),
     };
   }
@@ -148,6 +144,16 @@ export function decideState(
     reason: 'misrouted',
     lineageBreak: { kind: 'misrouted', target: stray.queue, isDeadLetter },
   };
+}
+
+/**
+ * The move that parked a message, because a replica or another copy that ends later changes nothing. What the reader of
+ * a stream republishes has a lineage of its own, in which no stop leads to `kept`.
+ */
+function findMove(home: Stop, stops: readonly Stop[], kept: Stop): JobMark | null {
+  const sources = stops.filter(({ targets }) => targets.has(kept));
+  if (sources.length === 0) return home === kept ? null : home.mark;
+  return sources.map(({ mark }) => mark).reduce(pickLater);
 }
 
 /** A stream keeps a message that its link has skipped, but will never offer it again. */

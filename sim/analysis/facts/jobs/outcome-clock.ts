@@ -13,8 +13,8 @@ export class OutcomeClock {
   /** No event makes a job stuck, and a publisher may learn of a refusal much later, so these count at their publish. */
   findUs(job: TracedJob, { decision }: JobOrigin, publishedUs: number, message?: MessageKey): number {
     const { state, mark, repeatedUs } = job;
-    if (state === 'waiting' || state === 'refused') return publishedUs;
-    if (state === 'parked') return job.reason === 'set_aside' ? (mark?.timeUs ?? publishedUs) : publishedUs;
+    if (state === 'waiting' || state === 'refused' || job.reason === 'no_consumer') return publishedUs;
+    if (state === 'parked') return Math.max(publishedUs, mark?.timeUs ?? 0);
     const ownUs = state === 'processed_repeatedly' ? repeatedUs : message && this.findLossUs(job, message);
     return Math.max(publishedUs, ownUs ?? mark?.timeUs ?? decision?.timeUs ?? 0);
   }
@@ -32,6 +32,10 @@ export class OutcomeClock {
     const loss = this.lossClock.findFrom(publisher, copies, sequence);
     if (loss !== undefined && loss.from <= sequence && (hasLeft || loss.queue === queue || loss.queue === ''))
       return loss.timeUs;
+    // A copy that its queue has handed out for good was lost then, even if another queue lost the message later.
+    const end =
+      copies && mark === null ? this.jobs.accounts.decisions.at(copies.endDecisions.get(sequence)) : null;
+    if (end?.kind === 'finished') return end.timeUs;
     if (loss?.queue !== queue || copies === undefined) return undefined;
     const markOfLoss = this.jobs.getMark(this.jobs.getCopyJobs(copies).marks.get(loss.from));
     return mark !== null && mark === markOfLoss ? loss.timeUs : undefined;
