@@ -188,7 +188,8 @@ export class OpenRun<Run = unknown> {
     const { listeners, plan } = this;
     const recorded = gatherFacts(this.end(), listeners);
     yield;
-    const canContinue = this.options.hasOutsideInputs !== true;
+    // A rehearsal tries the routes itself, with the messages of its probes.
+    const canContinue = this.options.hasOutsideInputs !== true && this.scenario.rehearsal === undefined;
     const routes = yield* tryRoutes(recorded, listeners.routes, canContinue ? { fastForward: plan } : null);
     const facts = settleFacts(recorded, routes, listeners);
     yield;

@@ -40,7 +40,7 @@ const PAUSE_US = { first: SECOND_US, longest: 60 * SECOND_US };
 const GROWING_ROUNDS = 3;
 
 /**
- * `watch` has followed the run. Without `again`, the run had inputs from outside and cannot be continued. Pauses between
+ * `watch` has followed the run. Without `again`, it is not continued, as if it had inputs from outside. Pauses between
  * the slices of the second run.
  */
 export function* tryRoutes(

@@ -28,6 +28,8 @@ export interface VariationBudget {
   readonly asWritten: number;
   /** What all variations may cost together. */
   readonly messages: number;
+  /** False if the caller makes its own run with a longer fault. */
+  readonly hasLonger?: boolean;
 }
 
 /** A longer fault and a shorter one come on top of any budget. */
@@ -75,7 +77,7 @@ export function* aimVariations(
     return Array.from({ length }, (_, nth) => ({ ...own, seed: seed + 1 + nth }));
   }
   const aimed = Math.min(affordable, Math.ceil(budget.aimed * (fault.isSilent ? 1 : NOTICED_SHARE)));
-  const gaps = yield* findGaps(scenario, fault, seed + 1, { ...budget, aimed }, apply);
+  const gaps = aimed === 0 ? [] : yield* findGaps(scenario, fault, seed + 1, { ...budget, aimed }, apply);
   const endUs = Math.max(1, computePlannedEndUs(scenario));
   let left = budget.messages;
   return listEnds(scenario, fault, gaps, seed + 1, { ...budget, aimed }).flatMap((end) => {
@@ -100,9 +102,8 @@ function* findGaps(
   const long = apply(lengthenFault(scenario, fault, lastsUs).changes);
   if (long === null) return [];
   const pilot = buildPilot(long, fault.atUs + lastsUs);
-  const length = Math.ceil(
-    Math.min((PILOTS_PER_SEED * aimed) / endsPerSeed, (PILOTS_BUDGET_SHARE * messages) / estimateCost(pilot)),
-  );
+  const wanted = Math.max(1, (PILOTS_PER_SEED * aimed) / endsPerSeed);
+  const length = Math.ceil(Math.min(wanted, (PILOTS_BUDGET_SHARE * messages) / estimateCost(pilot)));
   const span = { atS: fault.atUs / 1_000_000, lastsS: lastsUs / 1_000_000 };
   const seeds = listFreeSeeds(firstSeed, length, listWrittenSeeds(firstSeed, asWritten));
   const gaps: ReactionGap[] = [];
@@ -174,7 +175,11 @@ function listEnds(
     seed,
     lengthS: roundLength(outerS[nth]!),
   }));
-  const first = [aimed.shift(), written.shift() ?? aimed.shift(), longer];
+  const first = [
+    aimed.shift(),
+    written.shift() ?? aimed.shift(),
+    budget.hasLonger === false ? undefined : longer,
+  ];
   const ends = [...first, ...written.flatMap((end) => [aimed.shift(), end]), shorter, ...aimed];
   return ends.filter((end) => end !== undefined);
 }

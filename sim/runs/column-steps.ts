@@ -64,7 +64,7 @@ export class ColumnSteps {
     const { reruns, size } = this;
     // "Why" has no line for a short wait.
     if (this.column === 'outage' && size < LONG_DELAY_US / SECOND_US) return false;
-    for (const seed of [this.result.seed, ...reruns.otherSeeds]) {
+    for (const seed of reruns.listDecidingSeeds(without)) {
       const rest = yield* reruns.run({ without, seed });
       if (rest === null || this.measure(rest) > size * REST_SHARE_MAX) return false;
       const whole = yield* reruns.run({ without: [], seed });

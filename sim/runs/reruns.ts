@@ -8,6 +8,7 @@ import type { Scenario, Workload } from '../scenario/model.ts';
 import { isSubscriber } from '../scenario/workload-roles.ts';
 import type { AnalysedRounds } from './analysed-rounds.ts';
 import type { AnalysedRun } from '../engine/scenario-run.ts';
+import { isRandom } from '../scenario/queries/randomness.ts';
 
 /** "Why" waits for the reruns, so together they may execute only this many events: a few seconds of work. */
 const EVENTS_MAX = 6_000_000;
@@ -46,6 +47,13 @@ export class Reruns {
     this.results.set(formatVariant({ without: [], seed: original.result.seed }), original.result);
     this.otherSeeds = Array.from({ length: OTHER_SEEDS }, (_, nth) => original.result.seed + 1 + nth);
     this.runsLeft = countAffordableReruns(original);
+  }
+
+  /** The seeds that must agree on what these steps do. One is enough if nothing is left to chance without them. */
+  listDecidingSeeds(without: readonly number[]): readonly number[] {
+    const { scenario, original } = this;
+    const isSteady = !isRandom(scenario) && scenario.chaos.every(({ line }) => without.includes(line));
+    return [original.result.seed, ...(isSteady ? [] : this.otherSeeds)];
   }
 
   getResult(variant: Variant): AnalysedResult | null {

@@ -93,7 +93,8 @@ export function selectRanked({ fault, columns, rows }: LengthMap): LengthMap {
 
 /** True if `row` has a worse outcome than any of `other`. */
 export function isWorseRow(row: LengthRow, other: LengthRow): boolean {
-  return rankMapOutcome(listMapOutcomes([row])[0]!) < rankMapOutcome(listMapOutcomes([other])[0]!);
+  const rank = (each: LengthRow): number => rankMapOutcome(listMapOutcomes([each])[0] ?? 'not_run');
+  return rank(row) < rank(other);
 }
 
 /** The map as written, and then those of other placements. */

@@ -8,14 +8,19 @@ import type { SearchGoalName } from '../../fixes/search/goals.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { dropReport, type FurtherFindings } from '../../output/describe-run.ts';
 
-/** How far a run has been worked out: as simulated, with its blame, with its fix, or with the fix for its grid. */
-export type AnswerStage = 'simulated' | 'blamed' | 'fixed' | 'extended';
+/**
+ * How far a run has been worked out: as simulated, with its blame, with the fix for itself alone, with the fix for its
+ * variations too, or with the fix for its grid.
+ */
+export type AnswerStage = 'simulated' | 'blamed' | 'fixed_alone' | 'fixed' | 'extended';
 
 /** A run, and what a command has found out about it so far. Its answer does not have these findings yet. */
 export interface InvestigatedRun {
   readonly run: ScenarioRun;
   readonly findings: FurtherFindings;
 }
+
+const STAGES_WITH_FIX: readonly string[] = ['fixed_alone', 'fixed', 'extended'] satisfies AnswerStage[];
 
 type AnsweredSet = Pick<PlannedSet, 'file' | 'scenario'>;
 
@@ -60,7 +65,7 @@ export class KnownAnswers {
 
   /** A scenario holds its text, its overrides and the texts of its imports. Answers quote the name of its file. */
   private createKey(stage: AnswerStage | 'trials', { file, scenario }: AnsweredSet, seed: number): unknown {
-    return [stage, file, scenario, seed, (stage === 'fixed' || stage === 'extended') && this.goal];
+    return [stage, file, scenario, seed, STAGES_WITH_FIX.includes(stage) && this.goal];
   }
 
   /** The user's own code can depend on anything. */

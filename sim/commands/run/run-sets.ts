@@ -56,6 +56,11 @@ interface SeedJob extends RunJob {
   readonly set: SeedSet;
 }
 
+/** A map makes the other runs itself, and shows no recovery. */
+const SEARCH_SCOPES = { fixed: {}, fixed_alone: { variationsMax: 0, onlyPrevention: true } } as const;
+
+type FixStage = keyof typeof SEARCH_SCOPES;
+
 const WORST_RUNS_KEPT = 10;
 
 export class SetRunner {
@@ -204,7 +209,7 @@ export class SetRunner {
     await listener.onSearchForFix?.(set, early, known !== null);
     if (known !== null) return { search: known.findings.search };
     return this.tryToFind(seed, set, () =>
-      this.searchFix(found, set.plan, {
+      this.searchFix(found, set.plan, 'fixed', {
         onRecovery: (recovery) => listener.onRecovery?.(recovery, early),
         onCancelled: (advice) => onCancelled({ search: { do_this: advice } }),
       }),
@@ -214,18 +219,20 @@ export class SetRunner {
   private async searchFix(
     { run, findings }: InvestigatedRun,
     plan: SeedSet['plan'],
-    options: Pick<AddFixOptions, 'onRecovery' | 'onCancelled' | 'variationsMax'>,
+    stage: FixStage,
+    options: Pick<AddFixOptions, 'onRecovery' | 'onCancelled'> = {},
   ): Promise<FurtherFindings> {
     const { goal } = this.answers;
     const madeTrials = this.answers.recallTrials(plan, run.result.seed);
     const search = await searchForFix(applyFindings(run, findings), plan, this.session, {
       goal,
       madeTrials,
+      ...SEARCH_SCOPES[stage],
       ...options,
       onBrokenTrial: (trial) => void (this.brokenTrial = trial),
     });
     if (goal !== 'hardening') this.answers.keepTrials(plan, run.result.seed, madeTrials);
-    this.answers.keep('fixed', plan, { run, findings: { ...findings, search } });
+    this.answers.keep(stage, plan, { run, findings: { ...findings, search } });
     return { search };
   }
 
@@ -306,13 +313,13 @@ export class SetRunner {
     set.worstAnswer = (yield* this.adviseOnWorstRun(set)) ?? set.worstAnswer;
   }
 
-  /** Null if no run of the set ended. `variationsMax` limits the other seeds and lengths that the search tries. */
+  /** Null if no run of the set ended. */
   async *adviseOnWorstRun(
     { plan, worstSeed: seed }: Pick<SeedSet, 'plan' | 'worstSeed'>,
-    variationsMax?: number,
+    stage: FixStage = 'fixed',
   ): AsyncFeature<RunAnswer | null> {
     if (seed === null) return null;
-    const known = this.answers.recall('fixed', plan, seed);
+    const known = this.answers.recall(stage, plan, seed);
     if (known !== null) return describeRun(known.run, known.findings).result.answer;
     const onProgress = this.session.trackProgress('Testing fixes', plan.scenario, seed);
     const ended = await this.session[ENGINE]
@@ -320,7 +327,7 @@ export class SetRunner {
       .then(dropHistory);
     const run = plan.rejudge?.(ended) ?? ended;
     const blame = yield* findBlame(plan.scenario, run);
-    const { search } = await this.searchFix({ run, findings: { blame } }, plan, { variationsMax });
+    const { search } = await this.searchFix({ run, findings: { blame } }, plan, stage);
     return describeRun(run, { blame, search }).result.answer;
   }
 }

@@ -22,7 +22,15 @@ type FixedSet = Pick<PlannedSet, 'file' | 'scenario'>;
 
 export interface AddFixOptions extends Pick<
   RemedyOptions,
-  'goal' | 'check' | 'variationsMax' | 'undo' | 'effort' | 'madeTrials' | 'onRecovery' | 'onFix'
+  | 'goal'
+  | 'check'
+  | 'variationsMax'
+  | 'onlyPrevention'
+  | 'undo'
+  | 'effort'
+  | 'madeTrials'
+  | 'onRecovery'
+  | 'onFix'
 > {
   /** Gets a trial that throws, before the error is passed on. */
   readonly onBrokenTrial?: (trial: BrokenTrial) => void;

@@ -30,6 +30,8 @@ import type { ProblemLimit } from './goals.ts';
 import type { PlannedSeeds } from '../../runs/check-seeds.ts';
 import { CheckRuns } from './check-runs.ts';
 import { makeCaseSubject } from '../trials/case-subject.ts';
+import { listOpenProblems } from './problems.ts';
+import { mayEndPartitioned } from './signs.ts';
 
 const VARIATIONS = {
   most: RUN_BUDGET.aimed + RUN_BUDGET.asWritten + 2,
@@ -39,6 +41,10 @@ const VARIATIONS = {
   compared: 7,
   /** The same number beside a check, whose runs already vary the seed and the instant. */
   comparedBesideCheck: 2,
+  /** Without a race, the order of a cluster's reactions hardly depends on the seed, so one pilot aims this many ends. */
+  endsWithoutRace: 6,
+  /** The runs of a system of services cost several times as much. It gets this many ends, and only for a race. */
+  endsOfSystem: 2,
 };
 /** Hardening fails at most this many nodes, because further ones mostly repeat the results. */
 const NODES_MAX = 3;
@@ -47,7 +53,7 @@ export interface RunCases {
   readonly own: FixCase;
   /** The other seeds and lengths that were run as written. */
   readonly varied: readonly FixCase[];
-  /** Those of `varied` that have a worse kind of problem than the user's run. */
+  /** Those of `varied` and `longer` that have a worse kind of problem than the user's run. */
   readonly worse: readonly FixCase[];
   /** The runs that are made as written and with the fix: some of `varied`, `longer`, and the fault on other nodes. */
   readonly others: readonly FixCase[];
@@ -79,12 +85,13 @@ export function* prepareRunCases(trials: Trials, own: FixCase, request: CaseRequ
   const count = Math.min(variationsMax, affordable, hasLoss ? compared : VARIATIONS.most);
   const canVary =
     count > 0 && listFaults(scenario).length > 0 && estimateCost(scenario) <= RUN_BUDGET.messages;
-  const aimed = canVary ? yield* aimLengths(trials, count, hasCheck) : [];
+  const hasProblem = limits.some(({ isPresent }) => isPresent);
+  const aimed = canVary ? yield* aimLengths(trials, { count, hasCheck, hasProblem }) : [];
   const isLight =
     (yield* showsProblemWhenLight(trials, limits)) && trials.lighten(trials.own).isLight === true;
   // Variations keep the full rate until one loses messages. That is too slow for a damaged system or large run.
   const isCostly = isSystem(result.services) || isLargeRun(baseline.run);
-  const seeksLoss = !isCostly || !limits.some(({ isPresent }) => isPresent);
+  const seeksLoss = !isCostly || !hasProblem;
   const varied: FixCase[] = [];
   const worse: FixCase[] = [];
   const others: FixCase[] = [];
@@ -110,7 +117,11 @@ export function* prepareRunCases(trials: Trials, own: FixCase, request: CaseRequ
   // Any change can flip the race of one run, so a few runs would credit a fix with endings that it does not prevent.
   const compares = hasCheck && showsRace ? varied : others;
   const longer = affordable === 0 ? [] : listLongerCases(trials, isLight);
-  const isHarmless = !failsElsewhere && !limits.some(({ isPresent }) => isPresent);
+  for (const each of hasProblem ? longer.filter((one) => one.check === 'longer_fault') : []) {
+    const { scorecard } = (yield* each.run([]))?.run.result ?? result;
+    if (findWorseKind(scorecard, result.scorecard) !== undefined) worse.push(each);
+  }
+  const isHarmless = !failsElsewhere && !hasProblem;
   return {
     own,
     varied,
@@ -127,22 +138,50 @@ function fails({ result: { scorecard } }: Trial['run']): boolean {
   return isSerious(scorecard) || scorecard.atStake !== undefined;
 }
 
-/** True if light traffic still shows the problem. Duplicates take a trial, since they need messages in flight. */
+/**
+ * True if light traffic still shows the problems. That holds for a failover, apart from duplicates, which need messages
+ * in flight. After any other fault, a trial has to show it.
+ */
 function* showsProblemWhenLight(trials: Trials, limits: readonly ProblemLimit[]): Steps<boolean> {
   const { scenario, baseline } = trials;
-  if (isSmallRun(baseline.run) || needsLoad(scenario, baseline.run)) return false;
-  if (limits.find(({ isPresent }) => isPresent)?.kind !== 'duplicates') return true;
-  const light = yield* trials.test([], trials.lighten(trials.own));
-  return (light?.run.result.scorecard.duplicates ?? 0) > 0;
+  const { dropped, parked } = baseline.run.result.scorecard;
+  if (isSmallRun(baseline.run) || listFaults(scenario).length === 0 || dropped + parked > 0) return false;
+  const present = limits.filter(({ isPresent }) => isPresent).map(({ kind }) => kind);
+  const isInDoubt = needsLoad(scenario, baseline.run);
+  if (!isInDoubt && present[0] !== 'duplicates') return true;
+  const light = present.length === 0 ? null : yield* trials.test([], trials.lighten(trials.own));
+  if (light === null) return false;
+  const { result } = light.run;
+  return isInDoubt
+    ? present.every((kind) => listOpenProblems(result, kind).length > 0)
+    : result.scorecard.duplicates > 0;
+}
+
+interface LengthRequest {
+  readonly count: number;
+  readonly hasCheck: boolean;
+  readonly hasProblem: boolean;
 }
 
 /** Beside a check, the fault is not run as written with other seeds, and the lengths that meet a race come first. */
-function* aimLengths(trials: Trials, count: number, hasCheck: boolean): Steps<readonly FaultVariation[]> {
-  const aimed = hasCheck
-    ? Math.min(RUN_BUDGET.aimed, count)
-    : Math.ceil((RUN_BUDGET.aimed * count) / VARIATIONS.most);
-  const budget = { ...RUN_BUDGET, aimed, ...(hasCheck && { asWritten: 0 }) };
-  const rounds = aimVariations(trials.scenario, CASE_SEED, budget, (changes) => trials.apply(changes));
+function* aimLengths(trials: Trials, request: LengthRequest): Steps<readonly FaultVariation[]> {
+  const { count, hasCheck, hasProblem } = request;
+  const { scenario, baseline } = trials;
+  const hasRace = mayEndPartitioned(scenario);
+  const share = hasCheck ? Math.min(RUN_BUDGET.aimed, count) : (RUN_BUDGET.aimed * count) / VARIATIONS.most;
+  const isCostly = isSystem(baseline.run.result.services);
+  const [withRace, withoutRace] = isCostly
+    ? [VARIATIONS.endsOfSystem, 0]
+    : [Infinity, VARIATIONS.endsWithoutRace];
+  const budget = {
+    ...RUN_BUDGET,
+    aimed: Math.min(Math.ceil(share), hasRace ? withRace : withoutRace),
+    ...(!hasRace && { endsPerSeed: Infinity }),
+    ...(hasCheck && { asWritten: 0 }),
+    // A run with a problem is compared with a longer fault anyway.
+    hasLonger: !(isCostly && hasProblem),
+  };
+  const rounds = aimVariations(scenario, CASE_SEED, budget, (changes) => trials.apply(changes));
   return (yield* runPilots(trials, rounds)).slice(0, count);
 }
 

@@ -117,7 +117,7 @@ export function toMapContender(
       isRanked && samples[nth]!.runs.some((run) => shows(run, column)) ? (seconds ?? []) : [],
     ),
   );
-  const planned = columns.reduce((sum, { seeds, isRanked }) => sum + (isRanked ? seeds : 0), 0);
+  const planned = ranked.reduce((sum, { seeds }) => sum + seeds, 0);
   const refused = planned - all.filter(({ scorecard }) => !scorecard.isIncomplete).length;
   return { ...cell, ...computeStatistics(longest), exposure, exposedLengths, refused, defects: 0 };
 }

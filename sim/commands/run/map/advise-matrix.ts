@@ -26,7 +26,7 @@ import { lacksOtherLengths } from '../missing-runs.ts';
 import type { SetRunner } from '../run-sets.ts';
 import type { SeedSet } from '../seed-set.ts';
 import type { SweepFindings } from '../sweep-report.ts';
-import { assembleMap, listMapColumns, type SampledMatrix } from './assemble-map.ts';
+import { assembleMap, listMapColumns, listRankedGrids, type SampledMatrix } from './assemble-map.ts';
 import { type LengthGrid, listContenders } from './length-grid.ts';
 import { findUnmappedRace } from './plan-columns.ts';
 import { sampleLengths } from './sample-lengths.ts';
@@ -42,8 +42,6 @@ interface RankedMatrix {
 
 type RunToFix = Pick<SeedSet, 'plan' | 'worstSeed'> & { readonly name?: string };
 
-/** The map has run the other lengths and seeds as written, and runs them with the fix, so the search needs few. */
-const VARIATIONS_BESIDE_MAP = 2;
 /** The written fault has the written traffic, so the fix repeats it with no more seeds than this. */
 const WRITTEN_SEEDS_MAX = 5;
 
@@ -90,7 +88,7 @@ async function* addFixRow(
   toFix: RunToFix,
 ): AsyncFeature<SweepFindings> {
   const withoutFix = { mapped: ranking.mapped };
-  const answer = yield* adviser.adviseOnWorstRun(toFix, sampled === null ? undefined : VARIATIONS_BESIDE_MAP);
+  const answer = yield* adviser.adviseOnWorstRun(toFix, sampled === null ? 'fixed' : 'fixed_alone');
   const weighed = answer && weighFix(ranking, best.plan.scenario, answer.do_this);
   if (answer === null || weighed === null) return withoutFix;
 
@@ -105,7 +103,7 @@ async function* addFixRow(
   const race = isNewTicktime ? findUnmappedRace(scenario, sampled.grid.columns) : null;
   if (race !== null) yield* sampled.grid.runCells(selectOpen(ranking.mapped!.contenders), race);
   const fix = new Map<LengthGrid, readonly LengthSample[]>();
-  for (const { grid } of [sampled, ...sampled.moved]) {
+  for (const grid of listRankedGrids(sampled)) {
     const columns = listMapColumns(sampled, grid).map((column) =>
       column.isWritten ? { ...column, seeds: Math.min(column.seeds, WRITTEN_SEEDS_MAX) } : column,
     );

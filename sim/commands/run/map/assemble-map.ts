@@ -1,5 +1,5 @@
 /** Turns the runs of a matrix into its map: the lengths that were run, the written one, and a row for the fix. */
-import type { LengthColumn, LengthMap } from '../../../analysis/result/length-map.ts';
+import type { LengthMap } from '../../../analysis/result/length-map.ts';
 import type { MappedFacts } from '../../../analysis/sweep/judge-choice.ts';
 import type { SweepCell } from '../../../analysis/sweep/sweep.ts';
 import { describePlacement } from '../../../output/advice/case-names.ts';
@@ -8,7 +8,7 @@ import { describeOwnRun } from '../../../runs/fault-lengths.ts';
 import type { SeedSet } from '../seed-set.ts';
 import { labelConfigurations } from '../set-names.ts';
 import { type LengthGrid, listContenders } from './length-grid.ts';
-import { findUnmappedRace, type PlannedColumn } from './plan-columns.ts';
+import { findUnmappedRace, omitAims, type PlannedColumn } from './plan-columns.ts';
 import type { MovedGrid } from './try-placements.ts';
 
 export interface SampledMatrix {
@@ -33,10 +33,6 @@ export function listMapColumns({ sets }: SampledMatrix, grid: LengthGrid): reado
   const seeds = Math.max(...sets.map(({ size }) => size));
   const written = { seconds, seeds, isWritten: true, isRanked: false, hasLightTraffic: false };
   return [...grid.columns, written].toSorted((a, b) => a.seconds! - b.seconds!);
-}
-
-function omitAims({ ticktimesUs: _ticktimesUs, ...column }: PlannedColumn): LengthColumn {
-  return column;
 }
 
 export function assembleMap(

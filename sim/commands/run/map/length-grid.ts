@@ -19,8 +19,13 @@ export class LengthGrid {
   constructor(
     readonly plans: readonly PlannedSet[],
     readonly longest: PlannedColumn,
-    readonly placement?: FaultPlacement,
+    private readonly moved?: { readonly placement: FaultPlacement; readonly written: LengthGrid },
   ) {}
+
+  /** Undefined if the fault is where it is written. */
+  get placement(): FaultPlacement | undefined {
+    return this.moved?.placement;
+  }
 
   /** The columns that some configuration has run, the shortest fault first. */
   get columns(): readonly PlannedColumn[] {
@@ -54,8 +59,12 @@ export class LengthGrid {
     );
   }
 
-  /** The figures by which a configuration ranks so far. It must have run the longest fault. */
+  /**
+   * The figures by which a configuration ranks so far. Until it has run in another placement, those of the written one
+   * stand in, because its worst placement is no better.
+   */
   toContender(cell: SweepCell, row: number): SweepCell {
+    if (this.find(row, this.longest) === undefined) return this.moved!.written.toContender(cell, row);
     const columns = this.columns.filter((column) => this.find(row, column) !== undefined);
     const samples = columns.map((column) => this.find(row, column)!);
     return toMapContender(cell, columns, samples);
@@ -74,6 +83,18 @@ function toWorstContender(grids: readonly LengthGrid[], cell: SweepCell, row: nu
   return grids.map((grid) => grid.toContender(cell, row)).reduce(pickWorstPlacement);
 }
 
+/** Runs the longest fault in another placement, for the rows `kept` and for those that could beat them. */
+export function* runLongest(
+  grid: LengthGrid,
+  cells: readonly SweepCell[],
+  kept: readonly number[],
+): Rounds<void> {
+  for (let rows = kept; rows.length > 0;) {
+    yield* grid.runCells(rows, grid.longest);
+    rows = selectOpen(listContenders([grid], cells)).filter((row) => !grid.find(row, grid.longest));
+  }
+}
+
 /**
  * Runs one column at a time for the configurations that can still win, and for the rows `kept`, until these have all
  * their cells. If the leader does badly, a configuration that was behind gets its runs after all.
@@ -83,7 +104,6 @@ export function* runContest(
   cells: readonly SweepCell[],
   kept: readonly number[] = [],
 ): Rounds<readonly SweepCell[]> {
-  for (const grid of grids) yield* grid.runCells([...cells.keys()], grid.longest);
   const contenders = [...listContenders(grids, cells)];
   for (;;) {
     const rows = [...new Set([...selectOpen(contenders), ...kept])];

@@ -18,6 +18,8 @@ const MESSAGES_MAX = 3 * RUN_BUDGET.messages;
 const SEEDS = 3;
 /** A fault that ends during detection starts a race, which as few as one seed in six loses. */
 const RACE_SEEDS = 10;
+/** A configuration has no race at a length that is aimed at another tick time. */
+const BYSTANDER_SEEDS = 2;
 /** `--seeds` raises the seeds of each column up to this. */
 const SEEDS_MAX = 20;
 /** After detection, nodes have given up reconnecting, and have paused or failed over, well within this time. */
@@ -33,6 +35,8 @@ interface PlannedLength {
 export interface PlannedColumn extends LengthColumn {
   /** The tick times whose detection this length is aimed at. Absent if it concerns every configuration. */
   readonly ticktimesUs?: readonly number[];
+  /** With `ticktimesUs`: the most seeds for a configuration with another tick time. */
+  readonly bystanderSeeds?: number;
 }
 
 function listTicktimesUs(scenario: Scenario): readonly number[] {
@@ -42,6 +46,10 @@ function listTicktimesUs(scenario: Scenario): readonly number[] {
 /** False for a length that is only aimed at the tick times of other configurations. */
 export function concerns({ ticktimesUs }: PlannedColumn, scenario: Scenario): boolean {
   return ticktimesUs?.some((us) => listTicktimesUs(scenario).includes(us)) ?? true;
+}
+
+export function countSeeds(column: PlannedColumn, scenario: Scenario): number {
+  return concerns(column, scenario) ? column.seeds : Math.min(column.seeds, column.bystanderSeeds!);
 }
 
 /** The lengths in the order of their importance. The first is the longest. */
@@ -107,15 +115,17 @@ export function planColumns(
   // Light runs have a budget of their own, so that heavy traffic does not cost the races their seeds.
   const afford = (light: boolean): number =>
     Math.min(1, MESSAGES_MAX / sum(({ us, seeds, cost }) => (isLightAt(us) === light ? seeds * cost : 0)));
-  const listAims = (us: number): Pick<PlannedColumn, 'ticktimesUs'> => {
+  const seedsMin = Math.min(seedsAsked, SEEDS_MAX);
+  const bystanderSeeds = Math.max(BYSTANDER_SEEDS, seedsMin);
+  const listAims = (us: number): Pick<PlannedColumn, 'ticktimesUs' | 'bystanderSeeds'> => {
     const aims = [...essential, ...further].filter((each) => each.us === us).map((each) => each.ticktimeUs);
-    return aims.every((each) => each !== undefined) ? { ticktimesUs: aims } : {};
+    return aims.every((each) => each !== undefined) ? { ticktimesUs: aims, bystanderSeeds } : {};
   };
   return chosen
     .toSorted((a, b) => a.us - b.us)
     .map(({ us, seeds }) => ({
       seconds: us / SECOND_US,
-      seeds: Math.max(Math.floor(seeds * afford(isLightAt(us))), Math.min(seedsAsked, SEEDS_MAX)),
+      seeds: Math.max(Math.floor(seeds * afford(isLightAt(us))), seedsMin),
       isWritten: false,
       isRanked: true,
       hasLightTraffic: isLightAt(us),
@@ -136,10 +146,22 @@ function estimateColumn(scenarios: readonly Scenario[], us: number, isLight: boo
 }
 
 /** The length at which this configuration races with its failure detector, if the map has no such column. */
-export function findUnmappedRace(scenario: Scenario, columns: readonly LengthColumn[]): LengthColumn | null {
+export function findUnmappedRace(
+  scenario: Scenario,
+  columns: readonly PlannedColumn[],
+): PlannedColumn | null {
   const seconds = scenario.netTicktimeUs / SECOND_US;
   const isMapped = columns.some((each) => each.seconds === seconds && !each.isWritten);
   if (isMapped || describeWrittenFault(scenario)?.needsDetection !== true) return null;
   const planned = columns.filter(({ isWritten }) => !isWritten);
-  return { ...planned.toSorted((a, b) => b.seeds - a.seeds)[0]!, seconds, isRanked: false };
+  const [race] = planned.toSorted((a, b) => b.seeds - a.seeds);
+  return { ...omitAims(race!), seconds, isRanked: false };
+}
+
+export function omitAims({
+  ticktimesUs: _ticktimesUs,
+  bystanderSeeds: _seeds,
+  ...column
+}: PlannedColumn): LengthColumn {
+  return column;
 }

@@ -1,6 +1,5 @@
 /** Makes the runs of a map. They decide no exit code. */
 import type { PlannedSet } from '../../../runner/plan.ts';
-import type { LengthColumn } from '../../../analysis/result/length-map.ts';
 import { compareRuns, type RankedRun, rankRun } from '../../../analysis/sweep/ranked-run.ts';
 import { weighStake } from '../../../analysis/sweep/measures.ts';
 import type { Rounds } from '../../../runner/rounds.ts';
@@ -13,17 +12,18 @@ import { missesFault } from '../../../analysis/result/skipped-steps.ts';
 import type { RunResult } from '../../../analysis/result/result.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { LengthSample } from '../../../output/sweep/map-rows.ts';
+import { countSeeds, type PlannedColumn } from './plan-columns.ts';
 
 /** A sample for each of `plans` and `columns`, in one round. */
 export function* sampleLengths(
   plans: readonly PlannedSet[],
-  columns: readonly LengthColumn[],
+  columns: readonly PlannedColumn[],
   placement?: FaultPlacement,
 ): Rounds<readonly (readonly LengthSample[])[]> {
   const rows = plans.map((plan) => columns.map((column) => startSample(plan, column, placement)));
   const jobs = rows.flat().flatMap(({ jobs: own }) => own);
   yield {
-    scenarios: jobs.map(({ scenario }) => scenario),
+    scenarios: jobs.map(({ scenario }) => ({ ...scenario, stopsAt: 'causes' })),
     getSeed: (nth) => jobs[nth]!.seed,
     getRerun: (nth) => jobs[nth]!.rerun,
     onRun: (nth, run) => {
@@ -35,10 +35,11 @@ export function* sampleLengths(
 
 function startSample(
   { scenario: written, file, firstSeed }: PlannedSet,
-  column: LengthColumn,
+  column: PlannedColumn,
   placement?: FaultPlacement,
 ) {
-  const sample = { runs: [] as RankedRun[], seeds: column.seeds, worst: null as LengthSample['worst'] };
+  const seeds = countSeeds(column, written);
+  const sample = { runs: [] as RankedRun[], seeds, worst: null as LengthSample['worst'] };
   const staged = column.isWritten
     ? []
     : stageLength(written, Math.round(column.seconds! * SECOND_US), column.hasLightTraffic);
@@ -46,7 +47,7 @@ function startSample(
   const scenario = changes && tryIfValid(() => reread(written, changes));
   if (changes === null || scenario === null) return { sample, jobs: [] };
   const { allowUnmodelled = false } = written.source;
-  const jobs = Array.from({ length: column.seeds }, (_, nth) => {
+  const jobs = Array.from({ length: seeds }, (_, nth) => {
     const seed = firstSeed + nth;
     const rerun = (own = file): string =>
       formatReplayCommand({ file: own, seed, ...toRereadOptions(written, changes), allowUnmodelled });

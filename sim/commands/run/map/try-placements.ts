@@ -12,7 +12,7 @@ import { buildMapRow, pickWorstPlacement } from '../../../output/sweep/map-rows.
 import type { PlannedSet } from '../../../runner/plan.ts';
 import type { Rounds } from '../../../runner/rounds.ts';
 import { findMainFault } from '../../../runs/fault-lengths.ts';
-import { LengthGrid, listContenders, runContest } from './length-grid.ts';
+import { LengthGrid, listContenders, runContest, runLongest } from './length-grid.ts';
 
 /** A placement on which the answer depends. */
 export interface MovedGrid {
@@ -47,9 +47,10 @@ export function* tryPlacements(
 
   function* startIfTelling(placement: FaultPlacement): Rounds<LengthGrid | null> {
     const chosen = listChosen(contenders);
-    const grid = new LengthGrid(plans, longest, placement);
+    const grid = new LengthGrid(plans, longest, { placement, written });
     const seeds = Math.ceil(longest.seeds / chosen.length);
-    const probe = seeds === longest.seeds ? grid : new LengthGrid(plans, { ...longest, seeds }, placement);
+    const probe =
+      seeds === longest.seeds ? grid : new LengthGrid(plans, { ...longest, seeds }, { placement, written });
     yield* probe.runCells(chosen, probe.longest);
     // The steps of the scenario may make no sense there.
     if (chosen.some((row) => probe.find(row, probe.longest)!.worst === null)) return null;
@@ -57,7 +58,7 @@ export function* tryPlacements(
       chosen.includes(row) ? pickWorstPlacement(known, probe.toContender(cells[row]!, row)) : known,
     );
     if (String(listChosen(probed)) === String(chosen) && findWorse(probe) === undefined) return null;
-    yield* grid.runCells([...cells.keys()], longest);
+    yield* runLongest(grid, cells, chosen);
     if ((findBeaten(grid) ?? findWorse(grid)) === undefined) return null;
     // With half the seeds, two placements cost less than the written one.
     grid.shorter = written.shorter.map((each) => ({ ...each, seeds: Math.ceil(each.seeds / 2) }));
