@@ -18,6 +18,7 @@ import { drawIncident, type DrawnIncident, drawSystemIncident } from '../laws/in
 import { StoredScores } from '../shared/stored-scores.ts';
 import { findCure } from './brute-force.ts';
 import { findFailingRun } from './run-check.ts';
+import { selectPatchable } from '../../sim/fixes/patch-file/patchable.ts';
 
 const PASSING_SHARE_MIN = 0.9;
 
@@ -43,7 +44,8 @@ function score({ name, text }: DrawnIncident): PatchedScore {
     return { name, outcome: 'untested', isTold: true, remark: '' };
   const { answer } = findFix(scenario, simulate(scenario), { goal: 'damage', onlyPrevention: true }).result;
   const { set = [], check, claims = [] } = answer.do_this ?? {};
-  const patch = set.length === 0 ? null : createPatch(scenario, set);
+  const patchable = selectPatchable(scenario, set);
+  const patch = patchable.length === 0 ? null : createPatch(scenario, patchable);
   const lines = patch?.lines.filter(({ sign }) => sign !== '-').map((line) => line.text);
   const patched = lines ? loadText(file, lines.join(''))[0]! : scenario;
   const failing = findFailingRun(patched);

@@ -6,6 +6,7 @@ import { SECOND_US } from '../../time.ts';
 import { type KnownGap, makeKnownGapStatement as state } from '../notes/known-gap.ts';
 import { listExposedLetterRoutes } from './dead-letters-in-flight.ts';
 import { type GapFacts, hasShown, isNode, listCrashes, sumPublishingRates } from './gap-facts.ts';
+import { ScenarioQueueSettings } from '../../scenario/queries/queue-settings.ts';
 
 /** A backlog of this size is about as large as one full write-ahead log (WAL). */
 const LARGE_BACKLOG_BYTES = 500_000_000;
@@ -89,10 +90,21 @@ function findLinkLossAtHeal({ scenario, history, metrics }: GapFacts): KnownGap 
   return { name: 'federation_at_heal', damage: 'lasting', statement: state('linkLossAtHeal', placed.link) };
 }
 
-function findAutohealDeadLetters({ history }: GapFacts): KnownGap | null {
+function findAutohealDeadLetters({ scenario, history }: GapFacts): KnownGap | null {
   if (history.partitions.rounds.length === 0) return null;
   const sources = new Set(history.deadLetterRoutes.all.map(({ from }) => from));
-  const names = [...sources].filter((name) => history.queues.find(name)?.type === 'quorum');
+  const settings = new ScenarioQueueSettings(scenario);
+  // Without reject-publish, a quorum queue falls back to at-most-once.
+  const isAtLeastOnce = (name: string): boolean =>
+    Object.entries({ 'dead-letter-strategy': 'at-least-once', overflow: 'reject-publish' }).every(
+      ([key, wanted]) => {
+        const values = settings.of(name, key);
+        return values.length > 0 && values.every(({ value }) => value === wanted);
+      },
+    );
+  const names = [...sources].filter(
+    (name) => history.queues.find(name)?.type === 'quorum' && !isAtLeastOnce(name),
+  );
   if (names.length === 0) return null;
   return { name: 'autoheal_dead_letters', damage: 'lasting', statement: state('autohealDeadLetters', names) };
 }

@@ -42,6 +42,7 @@ export type ProblemSign =
   | 'publisher_stalled'
   | 'never_sent'
   | 'work_interrupted'
+  | 'prefetch_refused'
   | 'duplicates'
   | 'repeated_outputs';
 

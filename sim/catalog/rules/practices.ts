@@ -39,7 +39,7 @@ const standardSetup = {
     strategy: 'autoheal',
   },
   // Quorum queues refuse a global prefetch.
-  consumer_prefetch: { text: 'a prefetch per consumer' },
+  consumer_prefetch: { text: 'a prefetch per consumer', signs: ['prefetch_refused'] },
   quorum_queue: {
     text: 'a quorum queue',
     recipes: ['quorum_queue'],

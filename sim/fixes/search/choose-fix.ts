@@ -18,7 +18,7 @@ import { listChoices } from './offers.ts';
 import { type RunCases, listOtherFaults, prepareRunCases } from './run-cases.ts';
 import { FixSearcher } from './searcher.ts';
 import { mayEndPartitioned } from './signs.ts';
-import { chooseStrategyForCheck } from './strategies.ts';
+import { chooseStrategyForCheck, hasShortTicktime, restoreTicktime } from './strategies.ts';
 import { listCostDemands, omitHarmful, weighSteps } from './weigh-steps.ts';
 import type { PlannedSeeds } from '../../runs/check-seeds.ts';
 
@@ -131,10 +131,20 @@ function listCheckDemands(searcher: FixSearcher, check: CheckRuns): readonly Fix
   const instants = demand(listInstants);
   const seeds = demand(() => withoutRuns(check.seeds));
   if (!mayEndPartitioned(searcher.trials.scenario)) return [instants, seeds];
-  const strategy = reviseAtMost(WEIGHINGS_MAX, (steps) =>
-    chooseStrategyForCheck(searcher, steps, check.seeds),
-  );
-  return [strategy, seeds, instants];
+  const strategy = reviseAtMost(WEIGHINGS_MAX, function* (steps) {
+    const chosen = yield* chooseStrategyForCheck(searcher, steps, check.seeds);
+    return hasShortTicktime(searcher, chosen)
+      ? yield* restoreTicktime(searcher, chosen, check.seeds)
+      : chosen;
+  });
+  const ticktime = reviseAtMost(WEIGHINGS_MAX, function* (steps) {
+    if (!hasShortTicktime(searcher, steps)) return steps;
+    return yield* restoreTicktime(searcher, steps, [
+      ...(yield* listInstants(listMoves(steps))),
+      ...check.seeds,
+    ]);
+  });
+  return [strategy, seeds, instants, ticktime];
 }
 
 /** A part of the search that needs no run. */

@@ -88,7 +88,14 @@ export function readSigns(
       : false,
     publisher_stalled: isWaitCause && [...waiting, ...(is('unconfirmed') ? listPublishers(() => true) : [])],
     never_sent: is('refused', 'lost') && listPublishers(wasNeverPublished),
-    work_interrupted: is('lost', 'stuck') && groups.flatMap(({ consumers, by = consumers }) => by),
+    // A service that acknowledges too early loses its output, which then has that service as its publisher.
+    work_interrupted: is('lost', 'stuck') && [
+      ...groups.flatMap(({ consumers, by = consumers }) => by),
+      ...listPublishers(({ confirmed }) => !confirmed),
+    ],
+    prefetch_refused:
+      is(...WAIT_CAUSES) &&
+      result.notes.some((note) => note.kind === 'channel_limit_refused' && note.is_reason),
     duplicates: repeating.flatMap(({ workloads }) => workloads),
     repeated_outputs: repeating.flatMap(({ sources }) => sources.map(({ name }) => name)),
   };

@@ -11,12 +11,18 @@ import { MAJORITY_NODES } from '../candidates/cluster-size.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { STRATEGY_KEY, switchStrategy } from '../candidates/recipes.ts';
 import { listMirroredQueues } from '../candidates/upgrade-edits.ts';
-import type { Edits } from '../edits/edit.ts';
+import type { Edit, Edits } from '../edits/edit.ts';
 import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
 import { type FixStep, listMoves } from './choose-steps.ts';
 import type { FixCase } from './fix-case.ts';
 import type { FixSearcher } from './searcher.ts';
 import { type CheckCase, listForbidden } from './check-runs.ts';
+import { DEFAULT_NET_TICKTIME_US } from '../../scenario/schema/cluster.ts';
+import { formatTime } from '../../scenario/units.ts';
+import { createSettingEdit } from '../candidates/setting-edits.ts';
+import { listSites } from '../edits/sites.ts';
+
+const TICKTIME_KEY = 'net_ticktime';
 
 /** If the steps leave a run partitioned, returns them with the strategy that ranks best. */
 export function* chooseStrategy(
@@ -55,6 +61,39 @@ export function* chooseStrategyForCheck(
     if ((yield* listSplits(searcher, rival, cases, length - 1)).length < length) return rival;
   }
   return steps;
+}
+
+/** True if the user's `net_ticktime` is below the default, and no step changes it. */
+export function hasShortTicktime(searcher: FixSearcher, steps: readonly FixStep[]): boolean {
+  const isChanged = listMoves(steps)
+    .flat()
+    .some(({ key }) => key === TICKTIME_KEY);
+  return searcher.trials.scenario.netTicktimeUs < DEFAULT_NET_TICKTIME_US && !isChanged;
+}
+
+/**
+ * If a short `net_ticktime` makes runs of the check end partitioned, adds a step back to the default. The race remains
+ * for longer faults, but those are rarer.
+ */
+export function* restoreTicktime(
+  searcher: FixSearcher,
+  steps: readonly FixStep[],
+  cases: readonly CheckCase[],
+): Steps<readonly FixStep[]> {
+  const { scenario } = searcher.trials;
+  const [split] = yield* listSplits(searcher, steps, cases, 0);
+  if (split === undefined) return steps;
+  const move = listSites(scenario, [])
+    .filter(({ path }) => path === TICKTIME_KEY)
+    .map((site) => createSettingEdit(site, formatTime(DEFAULT_NET_TICKTIME_US)))
+    .map((edit): Edit => ({ ...edit, practice: 'default_net_ticktime', direction: 'higher' }));
+  const rival = [
+    ...steps,
+    { moves: [move], need: { kind: 'partitioned', each: split.plain, checked: split } } as const,
+  ];
+  if (!(yield* searcher.isSafe(listMoves(rival)))) return steps;
+  const splits = yield* listSplits(searcher, rival, [...new Set([split, ...cases])], 0);
+  return splits.length === 0 ? rival : steps;
 }
 
 /** The cases that fail their check because they end partitioned. It stops once there are more than `most`. */

@@ -16,6 +16,7 @@ import { describeAim } from '../words/fault-aim.ts';
 import { joinPresent } from '../words/prose.ts';
 import { describeWayOut } from '../words/unavoidable-hazards.ts';
 import { findColumnHazards } from '../../analysis/problems/unavoidable-hazards.ts';
+import type { Claim } from '../../analysis/result/claim.ts';
 
 const EXCERPT_CHARACTERS_MAX = 120;
 const NOTHING_FURTHER = {
@@ -34,14 +35,15 @@ const PASSES_WITH = {
 
 export const UNCHECKED = 'The fix was not tried in all runs of "watership test".';
 
-export function describeCheckOutcome(found: FoundAdvice): Advice['check'] {
-  const { check, patch, run, unfixed } = found;
+/** `claims` are the other statements of the advice. */
+export function describeCheckOutcome(found: FoundAdvice, claims: readonly Claim[]): Advice['check'] {
+  const { check, patch, run } = found;
   if (check === null || check.verdict === 'unknown') return undefined;
   const test = nameTest(check.written);
   if (check.passesWith) return describeNeed(test, check.passesWith);
   if (patch === null) {
     // Without a change, the line is left out if a failed expectation or "No tested change prevents this" says as much.
-    const isStated = run.result.failures.length > 0 || unfixed !== null;
+    const isStated = run.result.failures.length > 0 || claims.some((claim) => claim.as_written);
     if (isStated || !check.runs.some(({ checked }) => hasDamage(checked))) return undefined;
     return {
       passes: false,

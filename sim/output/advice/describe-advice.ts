@@ -107,7 +107,7 @@ export function describePrevention(found: FoundAdvice, ofFailures?: CoverageWord
   const choices = describeChoices(found);
   const change = patch ? describePatch(found, patch) : describeNoFix(found, choices?.choice);
   const { sentence, claims = [], caveats = [] } = change;
-  const check = describeCheckOutcome(found);
+  const check = describeCheckOutcome(found, claims);
   return {
     ...change,
     sentence: ofFailures && patch && choices ? `${sentence} ${choices.choice.sentence}` : sentence,

@@ -298,3 +298,12 @@ test.each(Object.entries(TRIGGERS))(
 test('every known gap has a trigger', () => {
   expect(new Set(Object.values(TRIGGERS).map(({ gap }) => gap))).toEqual(new Set(knownGapNames));
 });
+
+test('at-least-once dead-lettering has no gap during autoheal, unless it lacks reject-publish', () => {
+  const listGaps = (more: string) =>
+    runStrictly(TRIGGERS['autohealDeadLetters']!.scenario.replace('x-message-ttl', `${more}, x-message-ttl`))
+      .gaps;
+  const strategy = 'x-dead-letter-strategy: at-least-once';
+  expect(listGaps(`${strategy}, x-overflow: reject-publish`)).toEqual([]);
+  expect(listGaps(strategy)).toHaveLength(1);
+});

@@ -136,3 +136,28 @@ chaos:
   expect(lost).toBe(0);
   expect(set.join()).toMatch(/cluster_partition_handling|type=quorum/);
 });
+
+test('a global prefetch that a quorum queue refuses is replaced', () => {
+  const { set, passes } = advise(`rabbitmq: "4.1"
+nodes: [n1]
+queues: [{ name: tickets, type: quorum }]
+workloads:
+  - { name: kiosk, publish: { routing_key: tickets, rate: 2/s, stop: 8s, confirms: true } }
+  - { name: gate, consume: { queue: tickets, global_prefetch: 3 } }`);
+  expect(set).toContain('workloads.gate.consume.global_prefetch=!unset');
+  expect(passes()).toBe(true);
+});
+
+test('a short net_ticktime returns to its default if only that keeps the cluster whole', () => {
+  const { set, passes } = advise(`rabbitmq: "3.13"
+nodes: [n1, n2, n3]
+cluster_partition_handling: pause_minority
+net_ticktime: 8s
+queues: [{ name: tickets, type: quorum }]
+workloads:
+  - { name: kiosk, publish: { routing_key: tickets, rate: 1/s, stop: 25s, confirms: true, buffer: outbox } }
+  - { name: gate, consume: { queue: tickets, prefetch: 10 } }
+chaos: [{ at: 5s, freeze: n3, for: 15s }]`);
+  expect(set).toContain('net_ticktime=60s');
+  expect(passes()).toBe(true);
+});
