@@ -33,6 +33,7 @@ const settings = z
       value: z.string(),
       file: z.string().nullable(),
       line: z.int().nullable(),
+      default: z.strictObject({ since: z.string().optional() }).optional(),
     }),
   )
   .meta({ id: 'settings' });
@@ -56,6 +57,7 @@ const cause = z.strictObject({
   faults: z.array(fault),
   hazard: z.string().optional(),
   rule: z.string().optional(),
+  second_cause: z.strictObject({ hazard: z.string(), lost: count }).optional(),
 });
 
 const waitPart = z.strictObject({
@@ -84,6 +86,14 @@ const problem = z.strictObject({
   causes: z.array(cause),
   parts: z.array(waitPart).optional(),
   chain: z.array(z.strictObject({ time: seconds, kind: z.string(), text: z.string(), settings })).optional(),
+});
+
+const splitBrain = z.strictObject({
+  queue: z.string(),
+  leaders: texts,
+  from: seconds,
+  until: seconds.nullable(),
+  settings,
 });
 
 const changes = z
@@ -185,7 +195,12 @@ const result = z.strictObject({
     gravity: z.enum(['good', 'unsure', 'bad']),
   }),
   scorecard,
-  answer: z.strictObject({ problems: z.array(problem), do_this: advice.nullable(), caveats: texts }),
+  answer: z.strictObject({
+    problems: z.array(problem),
+    split_brains: z.array(splitBrain).optional(),
+    do_this: advice.nullable(),
+    caveats: texts,
+  }),
   by_queue: z.record(z.string(), z.object(outcomes).catchall(z.number())),
   by_workload: z.record(z.string(), workload),
   series: z.strictObject({ ...series, by_queue: z.record(z.string(), z.strictObject(series)) }),
