@@ -7,6 +7,7 @@ import type { ScorecardColumn } from '../analysis/result/scorecard-columns.ts';
 import type { ChaosRow } from '../scenario/model.ts';
 import type { Reruns } from './reruns.ts';
 import type { AnalysedRounds } from './analysed-rounds.ts';
+import { SEVERAL_MESSAGES } from '../analysis/result/substantial.ts';
 
 /** A step that the records name stays a cause if this share of the damage goes with it. */
 const KEPT_SHARE_MIN = 0.1;
@@ -64,7 +65,9 @@ export class ColumnSteps {
     const { reruns, size } = this;
     // "Why" has no line for a short wait.
     if (this.column === 'outage' && size < LONG_DELAY_US / SECOND_US) return false;
-    for (const seed of reruns.listDecidingSeeds(without)) {
+    // A race can decide an ending or the fate of a few messages, so other seeds have to agree on those.
+    const isClear = size >= SEVERAL_MESSAGES && reruns.isSteadyWithout(without);
+    for (const seed of [this.result.seed, ...(isClear ? [] : reruns.otherSeeds)]) {
       const rest = yield* reruns.run({ without, seed });
       if (rest === null || this.measure(rest) > size * REST_SHARE_MAX) return false;
       const whole = yield* reruns.run({ without: [], seed });

@@ -49,11 +49,9 @@ export class Reruns {
     this.runsLeft = countAffordableReruns(original);
   }
 
-  /** The seeds that must agree on what these steps do. One is enough if nothing is left to chance without them. */
-  listDecidingSeeds(without: readonly number[]): readonly number[] {
-    const { scenario, original } = this;
-    const isSteady = !isRandom(scenario) && scenario.chaos.every(({ line }) => without.includes(line));
-    return [original.result.seed, ...(isSteady ? [] : this.otherSeeds)];
+  /** True if nothing is left to chance without the steps of these lines. */
+  isSteadyWithout(lines: readonly number[]): boolean {
+    return !isRandom(this.scenario) && this.scenario.chaos.every(({ line }) => lines.includes(line));
   }
 
   getResult(variant: Variant): AnalysedResult | null {

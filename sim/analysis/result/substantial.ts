@@ -7,7 +7,7 @@ import type { ScorecardColumn } from './scorecard-columns.ts';
 export type DamageMeasure = ScorecardColumn | 'redelivered' | 'interrupted';
 
 /** Fewer messages than this are the ordinary price of a reconnect. */
-const SEVERAL_MESSAGES = 5;
+export const SEVERAL_MESSAGES = 5;
 
 const THRESHOLDS: Readonly<Partial<Record<DamageMeasure, number>>> = {
   lost: 1,

@@ -12,7 +12,7 @@ function advise(setup: string, overrides: readonly Override[] = []) {
   const { result } = addRemedies(scenario, simulate(scenario), { goal: 'damage', onlyPrevention: true });
   const advice = result.answer.do_this!;
   const { set = [] } = advice;
-  const patched = applyAdvice(text, set);
+  const patched = set.length === 0 ? text : applyAdvice(text, set);
   const passes = (more = ''): boolean => findFailingRun(loadText('ferry.yaml', patched + more)[0]!) === null;
   return { ...advice, set, passes, lost: result.scorecard.lost };
 }
