@@ -413,6 +413,7 @@ const ownPreventions = {
     causes: ['channel_closed'],
     outcomes: ['memory'],
   },
+  batch_timeout: { text: 'a timeout for incomplete batches', settings: { 'batch.timeout': 'any' } },
   fair_dispatch: {
     text: 'manual acknowledgements with a prefetch limit, so that a slow consumer cannot take every message',
     settings: { ack: 'any', prefetch: 'any' },

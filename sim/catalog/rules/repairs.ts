@@ -90,7 +90,7 @@ export const repairs = {
   prefetch: 'prefetch_limit',
   global_prefetch: 'default',
   'batch.size': 'prefetch_limit',
-  'batch.timeout': 'prefetch_limit',
+  'batch.timeout': 'batch_timeout',
   blocks_heartbeats: 'steady_heartbeats',
   resubscribe: 'consume_again',
   track_offset: 'track_offset',

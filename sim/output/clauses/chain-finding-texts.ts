@@ -72,6 +72,8 @@ export const describeChainFinding = createDescriber<ChainFindingSubjects>({
   skipsRedelivered: (consumer, requeues) =>
     `Consumer "${consumer}" takes the redelivered flag as proof of a duplicate, and skips such messages${describeRequeues(requeues)}`,
   failedBatch: (consumer) => `One failed message fails a whole batch of consumer "${consumer}"`,
+  incompleteBatch: (consumer) =>
+    `Consumer "${consumer}" only handles full batches, and no further messages came to fill the last one`,
   sharedQueue: (consumers, queue) => `${formatSubject('consumer', consumers)} share queue "${queue}"`,
   sharedConnection: (service) =>
     `Service "${service}" publishes and consumes on one connection, so the alarm also held back its acknowledgements`,

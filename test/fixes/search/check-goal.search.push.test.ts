@@ -161,3 +161,14 @@ chaos: [{ at: 5s, freeze: n3, for: 15s }]`);
   expect(set).toContain('net_ticktime=60s');
   expect(passes()).toBe(true);
 });
+
+test('messages that wait in an incomplete batch get a timeout', () => {
+  const { set, passes } = advise(`rabbitmq: "4.2"
+nodes: [n1]
+queues: [{ name: tickets }]
+workloads:
+  - { name: kiosk, publish: { routing_key: tickets, rate: 1/s, stop: 12s, confirms: true } }
+  - { name: gate, consume: { queue: tickets, prefetch: 20, batch: { size: 3 } } }`);
+  expect(set).toEqual(['workloads.gate.consume.batch.timeout=1s']);
+  expect(passes()).toBe(true);
+});

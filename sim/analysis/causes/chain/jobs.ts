@@ -23,7 +23,7 @@ import type { HoldUpTracer, PublisherLeads } from './hold-ups.ts';
 import { JobRecords, matchWorkloads } from './job-records.ts';
 import { explainMissingRoute } from './unrouted-jobs.ts';
 import { SECOND_US } from '../../../time.ts';
-import { DEAD_LETTER_PROBE, isCaller } from '../../../scenario/workload-roles.ts';
+import { DEAD_LETTER_PROBE, isCaller, isSubscriber } from '../../../scenario/workload-roles.ts';
 import { conclude } from '../evidence/chain-finding.ts';
 
 /** Jobs with these reasons take their cause from the ledger, which says more than their own records. */
@@ -134,6 +134,7 @@ export class JobTracer {
         return (
           holdUps.findHoldUp(consumers, queue, 'relief', this.endUs - 1, this.endUs) ??
           this.findUnacknowledged(group) ??
+          this.findIncompleteBatch(group) ??
           this.findLinkHoldUp(queue)
         );
       case 'nacked':
@@ -265,6 +266,18 @@ export class JobTracer {
     return createOrigin(group, conclude('neverAcknowledges', holder.name), {
       written: listKeys([holder.name], ['ack']),
     });
+  }
+
+  /** Without a timeout, each instance of a consumer keeps the messages that do not fill a batch. */
+  private findIncompleteBatch(group: JobGroup): Explanation | null {
+    const holder = this.findWorkloads(group.consumers)
+      .filter(isSubscriber)
+      .find(({ batch, count }) => batch?.timeoutUs === null && group.jobs <= (batch.size - 1) * count);
+    if (holder === undefined) return null;
+    return {
+      ...createOrigin(group, conclude('incompleteBatch', holder.name)),
+      defaults: [{ scope: 'workload', subject: holder.name, key: 'batch.timeout', value: 'never' }],
+    };
   }
 
   /** A caller knows its timeout, but not why the reply was late. `episode` is when the calls in question were made. */

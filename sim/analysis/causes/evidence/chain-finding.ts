@@ -27,6 +27,7 @@ export interface ChainFindingSubjects {
   abandonedDeliveries: [consumers: NameList, stream: string];
   skipsRedelivered: [consumer: string, requeues: readonly Span[]];
   failedBatch: [consumer: string];
+  incompleteBatch: [consumer: string];
   sharedQueue: [consumers: NameList, queue: string];
   sharedConnection: [service: string];
   repeatedWork: [consumers: NameList];
