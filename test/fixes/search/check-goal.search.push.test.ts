@@ -172,3 +172,22 @@ workloads:
   expect(set).toEqual(['workloads.gate.consume.batch.timeout=1s']);
   expect(passes()).toBe(true);
 });
+
+test('what a shovel loses is cured although another queue has the same messages', () => {
+  const { set, passes } = advise(`rabbitmq: "4.2"
+nodes: { n1: { cluster: port }, far1: { cluster: island } }
+exchanges: [{ name: sales, type: fanout }]
+queues: [{ name: tickets }, { name: books }, { name: boarding, cluster: island }]
+bindings: [{ source: sales, destination: tickets }, { source: sales, destination: books }]
+parameters:
+  - component: shovel
+    name: across
+    value: { src-uri: "amqp://", src-queue: tickets, dest-uri: "amqp://far1?heartbeat=5", dest-queue: boarding, ack-mode: on-publish }
+workloads:
+  - { name: kiosk, publish: { exchange: sales, via: n1, rate: 1/s, stop: 40s, confirms: true } }
+  - { name: clerk, consume: { queue: books, via: n1, prefetch: 10 } }
+  - { name: gate, consume: { queue: boarding, via: far1, prefetch: 10 } }
+chaos: [{ at: 5s, cut: [n1, far1], for: 30s }]`);
+  expect(set).toContain('parameters.across.value.ack-mode=on-confirm');
+  expect(passes()).toBe(true);
+});

@@ -32,8 +32,12 @@ type TimedRanges = { readonly from: number; to: number; readonly timeUs: number 
 /** The records of one event follow each other within this time. */
 export const SAME_EVENT_US = 5_000_000;
 
+/** `own_queue`: the cause only applies to jobs that ended in its queue, because the other messages may be safe. */
+type CauseScope = 'any_queue' | 'own_queue';
+
 interface IndexedCause {
   cause: Cause;
+  readonly scope: CauseScope;
   readonly queue: string;
   readonly ids: Map<PublisherAccount, TimedRanges>;
 }
@@ -45,10 +49,11 @@ export class CauseIndex {
   private readonly shares = new Map<JobGroup, readonly CauseShare[]>();
 
   /** Notes that the cause struck these messages in this queue. An adjacent range of the same event is extended. */
-  add(cause: Cause, queue: string, { publisher, from, to }: IdRange): void {
-    const key = `${cause.outcome} ${cause.rule} ${queue} ${cause.key} ${cause.fault?.line} ${cause.fault?.label}`;
+  add(cause: Cause, queue: string, { publisher, from, to }: IdRange, scope: CauseScope = 'any_queue'): void {
+    const key = `${scope} ${cause.outcome} ${cause.rule} ${queue} ${cause.key} ${cause.fault?.line} ${cause.fault?.label}`;
     const entry = getOrInsert(this.byKey, key, (): IndexedCause => ({
       cause,
+      scope,
       queue,
       ids: new Map(),
     }));
@@ -95,11 +100,11 @@ export class CauseIndex {
     group: JobGroup,
     { publisher, sequence }: MessageKey,
   ): { readonly cause: Cause | undefined; readonly to: number } {
-    const outcomes = listOutcomes(group);
+    const applies = matchGroup(group);
     const matchingEntries: IndexedCause[] = [];
     let to = Infinity;
     for (const entry of this.byPublisher.get(publisher) ?? []) {
-      const ids = outcomes.includes(entry.cause.outcome) && this.findIds(entry.ids.get(publisher)!, sequence);
+      const ids = applies(entry) && this.findIds(entry.ids.get(publisher)!, sequence);
       if (!ids) continue;
       if (ids.from <= sequence) matchingEntries.push(entry);
       to = Math.min(to, ids.from <= sequence ? ids.to : ids.from);
@@ -128,11 +133,11 @@ export class CauseIndex {
   }
 
   private matchCauses(group: JobGroup, ranges: readonly IdRange[]): readonly CauseShare[] {
-    const outcomes = listOutcomes(group);
+    const applies = matchGroup(group);
     const found = new Map<IndexedCause, (IdRange & TimedRanges[number])[]>();
     for (const [publisher, publisherRanges] of groupBy(ranges, (range) => range.publisher))
       for (const entry of this.byPublisher.get(publisher) ?? []) {
-        if (!outcomes.includes(entry.cause.outcome)) continue;
+        if (!applies(entry)) continue;
         for (const ids of intersect(publisherRanges, entry.ids.get(publisher)!))
           getOrInsert(found, entry, () => []).push({ publisher, ...ids });
       }
@@ -144,6 +149,12 @@ export class CauseIndex {
       messages: countDistinct(common),
     }));
   }
+}
+
+function matchGroup(group: JobGroup): (entry: IndexedCause) => boolean {
+  const outcomes = listOutcomes(group);
+  return ({ cause, scope, queue }) =>
+    outcomes.includes(cause.outcome) && (scope === 'any_queue' || queue === group.queue);
 }
 
 /** True if the jobs were never routed to their queue, so that causes in other queues do not apply. */

@@ -381,7 +381,20 @@ export class Outcomes {
     const isUnanswered = countDeliveries(flags) > 0 && !hasAnyFlag(flags, HANDLED);
     if (isUnanswered && this.accounts.decisions.at(copy.endDecision)?.kind === 'finished')
       this.index.add(this.losses.judgeCopy(copy, range, range.publishEnd).cause, account.queue.name, range);
+    this.indexForwardedCopy(copy, range);
     return copyOutcome;
+  }
+
+  /**
+   * What a link forwards without a confirm may never arrive. If a consumer of another queue got the message, it does not
+   * count as lost here, but the subscribers behind the link still need the cause.
+   */
+  private indexForwardedCopy(copy: RangeCopies, range: MessageRange): void {
+    const { kind, ackMode } = this.accounts.decisions.at(copy.endDecision) ?? {};
+    const isUnprotected = kind === 'forwarded' && (ackMode === 'on-publish' || ackMode === 'no-ack');
+    if (!isUnprotected || !hasFlag(range.flags, IdFlag.delivered)) return;
+    const { cause, queue } = this.losses.judgeCopy(copy, range, range.publishEnd);
+    this.index.add(cause, queue, range, 'own_queue');
   }
 
   /** The outcome of a copy that the delayed message plugin still has at the end. */
