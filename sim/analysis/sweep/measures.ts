@@ -66,14 +66,27 @@ function countsOutage(own: Contender, rival: Contender, hasPrice: boolean): bool
 
 export const EXPOSURES: readonly Exposure[] = ['never', 'sometimes', 'always'];
 
-/** On a map, the worst problem to which the two are not equally exposed. */
-export function findExposureGap(
-  { exposure: own, exposedLengths: ownLengths }: Contender,
-  { exposure: rival, exposedLengths: rivalLengths }: Contender,
-) {
+/** True if `own` has clearly less of a problem in every run. A short tick time gets no credit for that. */
+function hasClearlyLess(column: ScorecardColumn, own: Contender, rival: Contender): boolean {
+  const [ours, theirs] = [own.scorecards.map(weighStake), rival.scorecards.map(weighStake)];
+  const measure = (runs: readonly Scorecard[]) => runs.map((run) => readMeasure(run, column));
+  return (
+    compareTicks(own, rival) !== 'lower' &&
+    Math.max(...measure(ours)) < Math.min(...measure(theirs)) &&
+    compareScorecards(theirs, ours).better.includes(column)
+  );
+}
+
+/** On a map, the worst problem to which the two are not equally exposed. Null if the size of a worse one decides. */
+export function findExposureGap(one: Contender, other: Contender) {
+  const { exposure: own, exposedLengths: ownLengths } = one;
+  const { exposure: rival, exposedLengths: rivalLengths } = other;
   if (own === undefined || rival === undefined) return null;
   const nth = own.findIndex((each, at) => each !== rival[at]);
   if (nth === -1) return null;
+  const shared = seriousColumns.filter((_, at) => at < nth && own[at] === 'always');
+  if (shared.some((column) => hasClearlyLess(column, one, other) || hasClearlyLess(column, other, one)))
+    return null;
   const [ours, theirs] = [ownLengths?.[nth] ?? [], rivalLengths?.[nth] ?? []];
   // One that has the problem at all lengths of its rival, and at more, has only been spared by some seeds.
   const isWider =

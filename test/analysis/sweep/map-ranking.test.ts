@@ -28,11 +28,25 @@ function expose(lost: Exposure, ticktimeS = 60): Partial<SweepCell> {
   return { ...readTraits(scenario!, undefined), exposure, values: { net_ticktime: `${ticktimeS}s` } };
 }
 
+function exposeToSplit(cell: Partial<SweepCell>): Partial<SweepCell> {
+  return { ...cell, exposure: cell.exposure!.with(seriousColumns.indexOf('ends'), 'sometimes') };
+}
+
 test.each([
   ['no loss beats a loss at some lengths', [{ wait: range(90) }, expose('never')], [{}, expose('sometimes')]],
   ['a short tick does not win by a narrower race', [{}, expose('sometimes')], [{}, expose('never', 20)]],
   ['nor by smaller amounts', [{ lost: 600 }, expose('always', 30)], [{ lost: 200 }, expose('always', 10)]],
-  ['but it wins by ending a certain loss', [{}, expose('never', 20)], [{ lost: 9 }, expose('always')]],
+  [
+    'a clearly smaller certain loss beats a rival that never stays partitioned',
+    [{ lost: 200 }, exposeToSplit(expose('always'))],
+    [{ lost: 600 }, expose('always')],
+  ],
+  [
+    'but an equal one does not',
+    [{ lost: 200 }, expose('always')],
+    [{ lost: 200 }, exposeToSplit(expose('always'))],
+  ],
+  ['a short tick wins by ending a certain loss', [{}, expose('never', 20)], [{ lost: 9 }, expose('always')]],
   [
     'a long tick pays with its outage',
     [{ wait: range(80) }, expose('never', 90)],
