@@ -173,7 +173,7 @@ function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, 
   // Failed messages also get the candidates of all other damages, such as the outage that let them expire.
   const others =
     failureKinds.includes(kind) && kind !== 'partitioned'
-      ? Object.values({ ...listCandidates(scenario, run) }).flat()
+      ? Object.values({ ...listCandidates(scenario, omitDuplicates(run)) }).flat()
       : [];
   // Lateness gets its steps last, but a mistake that its chain cites may have caused this problem too.
   const ofLateness =
@@ -231,6 +231,13 @@ function focusOnLimit(trial: Trial, { kind }: ProblemLimit): Trial {
   return kind === 'expectations' && problems.length > 0
     ? { ...trial, run: { ...trial.run, problems } }
     : trial;
+}
+
+/** The run without its duplicates. A setting that decides their number, such as a prefetch, saves no message. */
+function omitDuplicates(run: TriedRun): TriedRun {
+  const { diagnosis } = run.result;
+  const problems = diagnosis.problems.filter(({ kind }) => kind !== 'duplicates');
+  return { ...run, result: { ...run.result, diagnosis: { ...diagnosis, problems } } };
 }
 
 /** The run with only the causes of this problem. */

@@ -1,6 +1,11 @@
 /** Weighs what a fix costs each service against what it gains, over the user's run and the other runs. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { listGraver, failureKinds, findSummedKind } from '../../analysis/result/problem-order.ts';
+import {
+  listGraver,
+  failureKinds,
+  findSummedKind,
+  type SummedKind,
+} from '../../analysis/result/problem-order.ts';
 import { isDuration, type ProblemChange, rankProblem } from '../../analysis/result/problems.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { type Steps, joinSteps } from '../trials/trials.ts';
@@ -64,9 +69,13 @@ export function* listCostDemands(
   const costs = yield* listCosts(searcher, plan, others);
   // Only a cost that occurs in several runs gets a step. Anything as serious as a loss has had its step already.
   const recurring = costs.filter((cost) => costs.some((other) => other !== cost && other.key === cost.key));
+  // A bad ending is skipped, because one run cannot judge a race.
+  const skipped = new Set<SummedKind>(['partitioned']);
+  // Duplicates that the user's run still has have had the same offers there.
+  for (const limit of limits.filter(({ kind }) => kind === 'duplicates'))
+    if (yield* searcher.isLeft(plan, limit)) skipped.add(limit.kind);
   return recurring.map(({ kind, each }) => ({
-    // A bad ending is skipped, because one run cannot judge a race.
-    limits: limits.filter((one) => one.kind === findSummedKind(kind) && one.kind !== 'partitioned'),
+    limits: limits.filter((one) => one.kind === findSummedKind(kind) && !skipped.has(one.kind)),
     cases: [each],
   }));
 }
