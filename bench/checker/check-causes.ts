@@ -157,7 +157,7 @@ const groupRetries = perRecording(({ attempts }) =>
 
 /**
  * A retry is another message for the same job. The copies of other subscribers only count for an unconfirmed message,
- * because any of its queues can withhold the confirm.
+ * and only if they were not processed: any such queue can withhold the confirm.
  */
 function traceCourse(
   message: TrackedMessage,
@@ -170,7 +170,10 @@ function traceCourse(
   const all = [...messages].flatMap(({ copies }) => copies);
   const own = new Set(all.filter((copy) => copy.queue === queue));
   for (const copy of own) for (const next of recording.attempts.moves.get(copy) ?? []) own.add(next);
-  const copies = own.size === 0 || messages.size > 1 || outcome === 'unconfirmed' ? all : [...own];
+  const mayWithhold = ({ handledUs }: TrackedCopy): boolean =>
+    outcome === 'unconfirmed' && handledUs === null;
+  const copies =
+    own.size === 0 || messages.size > 1 ? all : all.filter((copy) => own.has(copy) || mayWithhold(copy));
   // The record of a dropped dead letter names the queue that it was meant for.
   const isOfOthers = ({ type, queue: name }: TracedRecord): boolean =>
     ENDING_OF_RECORD[type] !== 'letter_dropped' &&

@@ -118,3 +118,22 @@ workloads:
   expect(rows).toContainEqual(expect.objectContaining({ outcome: 'parked', cause: 'set_aside' }));
   expect(checkCauses(recording)).toEqual([]);
 });
+
+test('a healthy queue of a fan-out does not explain a missing confirm', () => {
+  const { recording, rows } = record(`rabbitmq: "4.2"
+nodes: [oak, elm]
+net_ticktime: 8s
+exchanges: [{ name: events, type: fanout }]
+queues: [{ name: orders, declare_on: elm }, { name: audit, declare_on: oak }]
+bindings: [{ source: events, destination: orders }, { source: events, destination: audit }]
+workloads:
+  - { name: till, publish: { exchange: events, via: oak, rate: 1/s, stop: 8s, confirms: true, confirm_timeout: 1s } }
+  - { name: packer, consume: { queue: orders, via: elm } }
+  - { name: auditor, consume: { queue: audit, via: oak, ack: auto } }
+chaos: [{ at: 3s, power_off: elm, for: 20s }, { at: 7s, kill_client: till }]`);
+  const unconfirmed = rows.filter(({ outcome }) => outcome === 'unconfirmed');
+  expect(unconfirmed).not.toEqual([]);
+  expect(checkCauses(recording)).toEqual([]);
+  const blamingAcks = unconfirmed.map((row) => ({ ...row, cause: 'auto_acked' }));
+  expect(checkCauses(recording, blamingAcks)).not.toEqual([]);
+});

@@ -55,6 +55,7 @@ export function checkMoved(trial: Pick<AnswerTrial, 'scenario' | 'readData'>, ru
     tallies: [
       { name: 'parts that moved with their event', trials: parts.length, failures: violations.length },
       countExplainedSeconds(result),
+      countEndedSeconds(result),
     ],
   };
 }
@@ -108,7 +109,13 @@ function describeLeft(rerun: RunResult, wait: DividedWait, part: WaitPart, move:
     wait.parts.slice(wait.parts.indexOf(part)).every((each) => each === part || OPEN_ENDS.has(each.kind)) &&
     (fault?.line ?? part.fault?.line) === part.fault?.line;
   const now = divided.parts.findLast(({ from }) => from < time)!;
-  const isOther = OPEN_ENDS.has(now.kind) ? !isSameOpenEnd(now) : now.kind !== 'unknown' && !isSameEvent(now);
+  // A part without an event may just be the same obstacle, unless it has another fault or was there before.
+  const isVague =
+    now.kind === 'unknown' ||
+    (now.kind === 'obstacle' &&
+      now.fault?.line === part.fault?.line &&
+      !wait.parts.some(({ text }) => text === now.text));
+  const isOther = OPEN_ENDS.has(now.kind) ? !isSameOpenEnd(now) : !isVague && !isSameEvent(now);
   return isOther ? null : `it waits ${formatPeriod(now)} ${now.text}`;
 }
 
@@ -127,5 +134,17 @@ function countExplainedSeconds(result: RunResult): Tally {
     name: 'seconds of long waits that records explain',
     trials: Math.round(waits.reduce((sum, { seconds }) => sum + seconds, 0)),
     failures: Math.round(waits.reduce((sum, { seconds, recorded }) => sum + seconds - recorded, 0)),
+  };
+}
+
+/** The seconds of the parts, and how many of them have a recorded reason but no event that ends them. */
+function countEndedSeconds(result: RunResult): Tally {
+  const parts = listAllDivided(result).flatMap((wait) => wait.parts);
+  const sum = (some: readonly WaitPart[]): number =>
+    Math.round(some.reduce((all, part) => all + measureSeconds(part), 0));
+  return {
+    name: 'seconds outside the parts that only give a reason',
+    trials: sum(parts),
+    failures: sum(parts.filter(({ kind }) => kind === 'obstacle')),
   };
 }
