@@ -94,8 +94,12 @@ function findAutohealDeadLetters({ scenario, history }: GapFacts): KnownGap | nu
   if (history.partitions.rounds.length === 0) return null;
   const sources = new Set(history.deadLetterRoutes.all.map(({ from }) => from));
   const settings = new ScenarioQueueSettings(scenario);
+  const changesPolicies = scenario.chaos.some(
+    ({ action }) => action.verb === 'rabbitmqctl' && /^(?:set|clear)_policy$/.test(action.words[0]!),
+  );
   // Without reject-publish, a quorum queue falls back to at-most-once.
   const isAtLeastOnce = (name: string): boolean =>
+    !changesPolicies &&
     Object.entries({ 'dead-letter-strategy': 'at-least-once', overflow: 'reject-publish' }).every(
       ([key, wanted]) => {
         const values = settings.of(name, key);

@@ -32,7 +32,7 @@ export interface PatchedCheck {
   readonly ofTest: SurvivalCheck;
   /** Whether it passes as written, with the seed that was asked for. */
   readonly passesOwnRun: boolean;
-  /** Whether that run breaks an expectation about a measure of the scorecard. */
+  /** Whether that run breaks an upper limit on a measure of the scorecard. */
   readonly damagesOwnRun: boolean;
   /** The number of its seeds and instants that do not pass, as far as they were run. */
   readonly failedRuns: number;
@@ -86,7 +86,9 @@ export function* checkPatch(
     check,
     ofTest,
     passesOwnRun: passes(own),
-    damagesOwnRun: own.judgement.checked.some((each) => !each.held && listCheckedColumns(each).length > 0),
+    damagesOwnRun: (own.check?.byLimits ?? own.judgement).checked.some(
+      (each) => !each.held && listCheckedColumns(each).length > 0,
+    ),
   };
   if (known === undefined && passes(first) && ofTest.verdict === 'passed')
     return { ...outcome, failedRuns: 0, accepting: null };

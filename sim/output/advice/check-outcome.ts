@@ -61,7 +61,7 @@ export function describeCheckOutcome(found: FoundAdvice, claims: readonly Claim[
     const sentence =
       column === undefined
         ? `With the fix, ${test} fails on line ${line}, which holds without it: ${quoteCheck(expected, observed)}. If that line describes the damage, update it.`
-        : `Line ${line} expects the damage (${expected}). Update it with the fix, or ${test} fails.`;
+        : `Line ${line} expects the damage (${expected}), and the fix has ${observed}. Update that line, or ${test} fails.`;
     return { passes: false, sentence };
   }
   const opening = `Even with the fix, ${test} fails${describeFailure(check)}`;

@@ -149,7 +149,7 @@ export function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<strin
   if (rounds !== undefined)
     return `${text} (${formatTimes(rounds)}${wasChannelClosed ? '; the broker closed the channel in between' : ''})`;
   if (heldMessages !== undefined)
-    return `${text}. Only ${formatCounted(heldMessages, 'message')} ${heldMessages === 1 ? 'was' : 'were'} outstanding, unacknowledged on the dead connection`;
+    return `${text}. Only ${formatCounted(heldMessages, 'message')} ${heldMessages === 1 ? 'was' : 'were'} outstanding, delivered but not acknowledged`;
   if (before === undefined) return text;
   return `${text}${kind === 'obstacle' ? ':' : '. Before that:'} ${describeWithoutLead(before)}`;
 }

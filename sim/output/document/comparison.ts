@@ -65,7 +65,8 @@ export function listMapRemains(
   map: LengthMap,
   { claims = [], step_table: steps }: Pick<Advice, 'claims' | 'step_table'>,
 ): readonly string[] {
-  const maps = listPlacedMaps(map);
+  // The fix is only run in the placements that rank.
+  const maps = listPlacedMaps(map).filter(({ rows }) => rows.at(-1)!.isFix);
   const outcomes = listMapOutcomes(maps.map(({ rows }) => rows.at(-1)!)).filter((each) => each !== 'clean');
   const measures = outcomes.map(findMeasure);
   return [

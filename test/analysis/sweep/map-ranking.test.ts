@@ -154,7 +154,7 @@ function mapLosses(label: string, losses: readonly number[]): LengthMap {
   return {
     fault: 'partition',
     columns: losses.map((_, nth) => ({ ...columns[0]!, isWritten: false, seconds: 10 * (nth + 1) })),
-    rows: [{ ...rows[0]!, cells: rows.flatMap(({ cells }) => cells) }],
+    rows: [{ ...rows[0]!, isFix: label === 'fix', cells: rows.flatMap(({ cells }) => cells) }],
   };
 }
 
@@ -169,6 +169,11 @@ test.each([
     expect.stringContaining('partition of 20 to 30 s'),
     rest,
   ]);
+});
+
+test('a placement in which the fix was not run says nothing about what remains', () => {
+  const moved = { ...mapLosses('autoheal', [1, 1]), where: 'on elm', weakRow: 0, changesChoice: false };
+  expect(listMapRemains({ ...mapLosses('fix', [0, 0]), placements: [moved] }, {})).toEqual([]);
 });
 
 function printMap(map: LengthMap): string {

@@ -134,8 +134,8 @@ export class JobTracer {
         return (
           holdUps.findHoldUp(consumers, queue, 'relief', this.endUs - 1, this.endUs) ??
           this.findUnacknowledged(group) ??
-          this.findIncompleteBatch(group) ??
-          this.findLinkHoldUp(queue)
+          this.findLinkHoldUp(queue) ??
+          this.findIncompleteBatch(group)
         );
       case 'nacked':
         return records.endWith(
@@ -272,6 +272,7 @@ export class JobTracer {
   private findIncompleteBatch(group: JobGroup): Explanation | null {
     const holder = this.findWorkloads(group.consumers)
       .filter(isSubscriber)
+      .filter((each) => getWorkloadQueues(each).includes(group.queue))
       .find(({ batch, count }) => batch?.timeoutUs === null && group.jobs <= (batch.size - 1) * count);
     if (holder === undefined) return null;
     return {

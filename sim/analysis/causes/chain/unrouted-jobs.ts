@@ -85,6 +85,10 @@ function wasMissedAfterRedeclaration(
   deletedUs: number,
   lastSentUs: number,
 ): boolean {
+  const wasUnbound = history.removals.unbindings.some(
+    (each) => each.queue === queue && each.record.timeUs > deletedUs && each.record.timeUs <= lastSentUs,
+  );
+  if (wasUnbound) return false;
   const { claimants } = history.queue(queue).replicas;
   return claimants
     .at(lastSentUs)
