@@ -9,14 +9,14 @@ import type { Violation } from './violation.ts';
 
 /** For each column: the least substantial size, and the words that state its growth in other runs. */
 const OTHER_COSTS: readonly (readonly [ScorecardColumn, number, RegExp])[] = [
-  ['lost', 1, /more lost/],
-  ['dropped', 5, /more dropped/],
-  ['stuck', 1, /more stuck/],
-  ['not_recovered', 1, /more stalled/],
-  ['unconfirmed', 5, /more unconfirmed/],
-  ['outage', 10, /longer (?:outage|backoff)/],
-  ['refused', 5, /more unsent/],
-  ['duplicates', 5, /more duplicates/],
+  ['lost', 1, /loses? more messages/],
+  ['dropped', 5, /drops? more messages/],
+  ['stuck', 1, /more messages stuck/],
+  ['not_recovered', 1, /more clients stalled/],
+  ['unconfirmed', 5, /more messages unconfirmed/],
+  ['outage', 10, /clients (?:wait|back off for) longer/],
+  ['refused', 5, /more messages unsent/],
+  ['duplicates', 5, /repeats? more messages/],
 ];
 
 /** `screen` is the answer as the terminal prints it. The costs in the user's run come from repeating it. */
