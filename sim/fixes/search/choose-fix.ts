@@ -110,7 +110,7 @@ function listDemands(
   return [
     { limits, cases: [own] },
     ...(check ? [{ limits: CHECK_LIMITS, cases: [check.own] }] : []),
-    ({ plan }) => withoutRuns(cases.isHarmless && plan.length === 0 ? [] : [ofOthers]),
+    ({ plan }) => finishWithoutRuns(cases.isHarmless && plan.length === 0 ? [] : [ofOthers]),
     ({ plan }) => listCostDemands(searcher, plan, limits, others),
     weigh,
     ...(check ? listCheckDemands(searcher, check) : []),
@@ -129,7 +129,7 @@ function listCheckDemands(searcher: FixSearcher, check: CheckRuns): readonly Fix
     };
   const listInstants = (plan: Plan) => check.listInstants(searcher.complete(plan));
   const instants = demand(listInstants);
-  const seeds = demand(() => withoutRuns(check.seeds));
+  const seeds = demand(() => finishWithoutRuns(check.seeds));
   if (!mayEndPartitioned(searcher.trials.scenario)) return [instants, seeds];
   const strategy = reviseAtMost(WEIGHINGS_MAX, function* (steps) {
     const chosen = yield* chooseStrategyForCheck(searcher, steps, check.seeds);
@@ -148,7 +148,7 @@ function listCheckDemands(searcher: FixSearcher, check: CheckRuns): readonly Fix
 }
 
 /** A part of the search that needs no run. */
-function* withoutRuns<Result>(result: Result): Steps<Result> {
+function* finishWithoutRuns<Result>(result: Result): Steps<Result> {
   yield* [];
   return result;
 }

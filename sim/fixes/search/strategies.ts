@@ -1,7 +1,7 @@
 /**
  * Chooses the partition strategy of a fix. A race decides each run, so all runs are ranked together, as in a matrix.
  */
-import { practices, standardPractices } from '../../catalog/rules/practices.ts';
+import { practiceNames, practices, standardPractices } from '../../catalog/rules/practices.ts';
 import { compareByRisks } from '../../analysis/sweep/risk-order.ts';
 import { compareCells } from '../../analysis/sweep/measures.ts';
 import { computeStatistics } from '../../analysis/sweep/statistics.ts';
@@ -83,10 +83,11 @@ export function* restoreTicktime(
   const { scenario } = searcher.trials;
   const [split] = yield* listSplits(searcher, steps, cases, 0);
   if (split === undefined) return steps;
+  const practice = practiceNames.find((name) => practices[name].settings?.[TICKTIME_KEY] === 'higher')!;
   const move = listSites(scenario, [])
     .filter(({ path }) => path === TICKTIME_KEY)
     .map((site) => createSettingEdit(site, formatTime(DEFAULT_NET_TICKTIME_US)))
-    .map((edit): Edit => ({ ...edit, practice: 'default_net_ticktime', direction: 'higher' }));
+    .map((edit): Edit => ({ ...edit, practice, direction: 'higher' }));
   const rival = [
     ...steps,
     { moves: [move], need: { kind: 'partitioned', each: split.plain, checked: split } } as const,
