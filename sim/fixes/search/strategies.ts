@@ -32,9 +32,12 @@ export function* chooseStrategy(
 ): Steps<readonly FixStep[]> {
   const needy = steps.length === 0 ? undefined : yield* findSplit(searcher, listMoves(steps), cases);
   if (needy === undefined) return steps;
-  // If the run as written also ends partitioned under pause_minority, that strategy is kept. One lost race does not
-  // justify autoheal, which discards a side's declarations.
-  if (pausesAsWritten(searcher) && endsPartitioned(yield* searcher.run([], needy))) return steps;
+  // The user's pause_minority is kept if the fixed cluster has a majority, or if the run as written also ends
+  // partitioned. A few lost races do not justify autoheal, which discards a side's declarations.
+  if (pausesAsWritten(searcher)) {
+    const { scenario: fixed } = (yield* searcher.run(listMoves(steps), needy))!;
+    if (fixed.nodes.length >= MAJORITY_NODES || endsPartitioned(yield* searcher.run([], needy))) return steps;
+  }
   let best = steps;
   for (const rival of yield* listRivals(searcher, steps, needy))
     if (yield* ranksAbove(searcher, rival, best, cases)) best = rival;

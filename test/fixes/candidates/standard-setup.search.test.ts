@@ -122,6 +122,8 @@ test('an even split of the replicas gets an odd number of nodes first', () => {
     `cluster_partition_handling: pause_minority\n${QUORUM}`,
     '{ at: 5s, partition: [[n1, n2], [n3, n4]], for: 30s }',
   )
+    // With Mnesia, five nodes stay partitioned more often than four, which outweighs the shorter wait.
+    .replace('"3.13"', '"4.2"')
     .replace('nodes: [n1, n2, n3]', 'nodes: [n1, n2, n3, n4]')
     .replace('type: quorum', 'type: quorum, arguments: { x-quorum-initial-group-size: 4 }');
   expect(advise(text).do_this?.step_table?.rows[0]?.changes.join()).toContain('nodes=[n1, n2, n3, n4, n5]');

@@ -14,6 +14,8 @@ interface DescribedRun {
   readonly settings: readonly (string | null)[];
   /** Searches for the fix. Returns its arguments of `--set` with any choice, or else what the advice says. */
   readonly findFix: () => string;
+  /** Searches for the way out of a bad ending. Returns its arguments of `--set`. */
+  readonly findRecovery: () => string | undefined;
   /** Searches for the fix. Returns the damage that it leaves. */
   readonly findDamageLeft: () => unknown;
   readonly notes: readonly string[];
@@ -34,6 +36,7 @@ function describedRun(text: string): DescribedRun {
       const { set, choice, sentence, coverage } = findFix(scenario!, run).result.answer.do_this!;
       return (choice?.set ?? set)?.join(' ') ?? `${sentence} ${coverage}`;
     },
+    findRecovery: () => findFix(scenario!, run).result.answer.do_this!.first_step?.set.join(' '),
     findDamageLeft: () => listComparedRuns(findFix(scenario!, run).result.answer.do_this)[0]?.after.scorecard,
     notes: result.notes.map(({ sentence }) => sentence),
   };
@@ -354,7 +357,7 @@ workloads:
 });
 
 test('a quorum queue that was declared before the other nodes joined gets the advice to start its only member', () => {
-  const { kind, findFix, notes } = describedRun(`rabbitmq: "3.13"
+  const { kind, findRecovery, notes } = describedRun(`rabbitmq: "3.13"
 nodes: { rabbit1: {}, rabbit2: { clustered: false } }
 workloads:
   - { name: app, publish: { routing_key: jobs, via: [rabbit1, rabbit2], rate: 5/s, start: 5s, stop: 60s, confirms: true } }
@@ -365,7 +368,7 @@ chaos:
   - { at: 16s, rabbitmqctl: start_app, on: rabbit2 }
   - { at: 30s, kill: rabbit1 }\n`);
   expect(kind).toBe('queue_down');
-  expect(findFix()).toMatch(/^chaos\.\+=\{ at: \S+, start: \[rabbit1\] \}/);
+  expect(findRecovery()).toMatch(/^chaos\.\+=\{ at: \S+, start: \[rabbit1\] \}/);
   expect(notes[0]).toContain('0 of 1 replica online');
 });
 
