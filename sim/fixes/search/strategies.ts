@@ -18,7 +18,7 @@ import type { FixCase } from './fix-case.ts';
 import type { FixSearcher } from './searcher.ts';
 import { type CheckCase, listForbidden } from './check-runs.ts';
 import { DEFAULT_NET_TICKTIME_US } from '../../scenario/schema/cluster.ts';
-import { formatTime } from '../../scenario/units.ts';
+import { SECOND_US } from '../../time.ts';
 import { createSettingEdit } from '../candidates/setting-edits.ts';
 import { listSites } from '../edits/sites.ts';
 
@@ -89,7 +89,7 @@ export function* restoreTicktime(
   const practice = practiceNames.find((name) => practices[name].settings?.[TICKTIME_KEY] === 'higher')!;
   const move = listSites(scenario, [])
     .filter(({ path }) => path === TICKTIME_KEY)
-    .map((site) => createSettingEdit(site, formatTime(DEFAULT_NET_TICKTIME_US)))
+    .map((site) => createSettingEdit(site, `${DEFAULT_NET_TICKTIME_US / SECOND_US}s`))
     .map((edit): Edit => ({ ...edit, practice, direction: 'higher' }));
   const rival = [
     ...steps,
