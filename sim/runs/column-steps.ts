@@ -48,7 +48,7 @@ export class ColumnSteps {
   /** For damage that needs the steps, but no single one: the lines of those that add to what the earlier ones do. */
   *findContributing(): AnalysedRounds<readonly number[]> {
     const { steps } = this;
-    // Once a run has been refused, a single step may only lack its proof.
+    // If the budget has refused a rerun, a single step may still be the cause, so no group of steps is blamed.
     if (this.reruns.isExhausted) return [];
     if (!steps.every((step) => this.hasOwnLines(step)) || !(yield* this.needs(steps.flat()))) return [];
     const lines: number[] = [];

@@ -41,7 +41,7 @@ const VARIATIONS = {
   compared: 7,
   /** The same number beside a check, whose runs already vary the seed and the instant. */
   comparedBesideCheck: 2,
-  /** Without a race, the order of a cluster's reactions hardly depends on the seed, so one pilot aims this many ends. */
+  /** Without a race, the seed hardly changes the order of a cluster's reactions, so one pilot aims this many ends. */
   endsWithoutRace: 6,
   /** The runs of a system of services cost several times as much. It gets this many ends, and only for a race. */
   endsOfSystem: 2,

@@ -208,7 +208,7 @@ export class Outcomes {
 
   /**
    * A message counts under one `deciding` queue, but each subscriber needs its own queue's cause. So does a nack if
-   * another queue holds the message out of reach.
+   * the message is also in a queue that is unavailable.
    */
   private indexLostCopies(
     stretch: MessageRange,
@@ -386,8 +386,8 @@ export class Outcomes {
   }
 
   /**
-   * What a link forwards without a confirm may never arrive. If a consumer of another queue got the message, it does not
-   * count as lost here, but the subscribers behind the link still need the cause.
+   * What a link forwards without a confirm may never arrive. If a consumer of another queue got the message, it does
+   * not count as lost here, but the subscribers behind the link still need the cause.
    */
   private indexForwardedCopy(copy: RangeCopies, range: MessageRange): void {
     const { kind, ackMode } = this.accounts.decisions.at(copy.endDecision) ?? {};
