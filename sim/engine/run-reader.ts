@@ -3,7 +3,7 @@
  * has the reader that adds sentences and the data of a report.
  */
 import type { AnalysedRun, RunOptions, RunRecords } from './scenario-run.ts';
-import type { ExperimentOptions } from './run/experiment.ts';
+import type { ExperimentOptions } from './run/experiment-options.ts';
 import type { History } from '../analysis/facts/cluster/history.ts';
 import type { Journal } from '../kernel/journal.ts';
 import type { Ledger } from '../analysis/causes/ledger.ts';

@@ -1,5 +1,6 @@
 /** Finds the known gaps in nodes, replication, plugins and the network. */
 import { FRAGMENT_BYTES, QUORUM_TICK_US } from '../../catalog/versions/defaults.ts';
+import { AT_LEAST_ONCE_POLICY } from '../../catalog/versions/queue-options.ts';
 import { listUnsimulatedProbes } from '../../scenario/predictions/probes.ts';
 import { describeRole, isSubscriber } from '../../scenario/workload-roles.ts';
 import { SECOND_US } from '../../time.ts';
@@ -97,15 +98,12 @@ function findAutohealDeadLetters({ scenario, history }: GapFacts): KnownGap | nu
   const changesPolicies = scenario.chaos.some(
     ({ action }) => action.verb === 'rabbitmqctl' && /^(?:set|clear)_policy$/.test(action.words[0]!),
   );
-  // Without reject-publish, a quorum queue falls back to at-most-once.
   const isAtLeastOnce = (name: string): boolean =>
     !changesPolicies &&
-    Object.entries({ 'dead-letter-strategy': 'at-least-once', overflow: 'reject-publish' }).every(
-      ([key, wanted]) => {
-        const values = settings.of(name, key);
-        return values.length > 0 && values.every(({ value }) => value === wanted);
-      },
-    );
+    Object.entries(AT_LEAST_ONCE_POLICY).every(([key, wanted]) => {
+      const values = settings.of(name, key);
+      return values.length > 0 && values.every(({ value }) => value === wanted);
+    });
   const names = [...sources].filter(
     (name) => history.queues.find(name)?.type === 'quorum' && !isAtLeastOnce(name),
   );

@@ -17,6 +17,13 @@ export interface QueueOptions extends Readonly<Record<'classic' | 'quorum' | 'st
   readonly leaderLocators: readonly string[];
 }
 
+/** A quorum queue needs both keys. With another `overflow`, it dead-letters at most once (QQ-25). */
+export const AT_LEAST_ONCE_POLICY = { 'dead-letter-strategy': 'at-least-once', overflow: 'reject-publish' };
+/** The same as queue arguments. */
+export const AT_LEAST_ONCE_ARGUMENTS = Object.fromEntries(
+  Object.entries(AT_LEAST_ONCE_POLICY).map(([key, value]) => [`x-${key}`, value]),
+);
+
 const splitWords = (text: string): readonly string[] => text.trim().split(/\s+/);
 
 const mirroringKeys = splitWords(`

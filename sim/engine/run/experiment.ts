@@ -13,7 +13,7 @@ import { Network } from '../../world/network/network.ts';
 import { phase, type ExperimentPhase } from '../../world/records/cluster.ts';
 import { published } from '../../world/records/messages.ts';
 import type { Observation } from '../../world/records/observation.ts';
-import type { NodePair, Scenario, ScenarioLimits } from '../../scenario/model.ts';
+import type { Scenario, ScenarioLimits } from '../../scenario/model.ts';
 import type { Kubernetes } from '../../kubernetes/kubernetes.ts';
 import { getVersion } from '../../catalog/versions/versions.ts';
 import type { LimitName } from '../../scenario/results.ts';
@@ -22,9 +22,12 @@ import { StartingBacklogs } from './backlogs.ts';
 import { ChangeWatch } from './change-watch.ts';
 import { Chaos } from './chaos.ts';
 import { drainClusters } from './drain-clusters.ts';
-import { FastForward, type FastForwardPlan } from './fast-forward/fast-forward.ts';
+import type { ExperimentOptions } from './experiment-options.ts';
+import { FastForward } from './fast-forward/fast-forward.ts';
 import type { Experiment } from './finished-experiment.ts';
+import { formCluster } from './form-cluster.ts';
 import { HandlerError } from './handler-module.ts';
+import { LIMIT_SHARE, LimitReached, SLICE_EVENTS } from './limits.ts';
 import { LinkFaults } from './link-faults.ts';
 import { createClusterLookup } from './link-settings.ts';
 import { observe, observeClients } from './observe.ts';
@@ -42,45 +45,9 @@ import { SimulatedTarget } from './simulated-target.ts';
 import { TimingDraws } from './timings.ts';
 import { createLinkLookup } from './topology.ts';
 import { makeClients, makeProxies } from './workloads.ts';
-import type { CreateCluster, World } from './world.ts';
+import type { World } from './world.ts';
 import { nodesRejoined, nodesSeparated, teardownBegan } from '../../world/records/announcements.ts';
 import { listZones } from '../../scenario/zones.ts';
-
-/** Time within which the cluster must form before the scenario begins. */
-const FORMING_LIMIT_US = 600_000_000;
-/** The share of each limit after which a run no longer waits for quiet. */
-export const LIMIT_SHARE = 0.75;
-/** Number of events between two checks of the limits and of Ctrl-C. An event of a large cluster can take 20 µs. */
-const SLICE_EVENTS = 20_000;
-
-export interface ExperimentOptions {
-  readonly seed: number;
-  readonly createCluster: CreateCluster;
-  /** True: nodes count what their clients do, for their metrics. The run stays the same. */
-  readonly countsMetrics?: boolean;
-  /** True: the run counts as a rehearsal without stages, and so ends with an inventory. The run stays the same. */
-  readonly takesInventory?: boolean;
-  /** True: memory and disk are kept over time. The run stays the same. */
-  readonly keepsResourceSeries?: boolean;
-  /** Absent: every message is simulated. Otherwise the caller must check `fastForward.surprisesUs` at the end. */
-  readonly fastForward?: FastForwardPlan | undefined;
-  /** True: the constructor leaves forming the cluster to `formOn`, because that takes seconds for a large one. */
-  readonly formsInSlices?: boolean;
-  /** Asked between slices. True ends the run as a limit does. */
-  readonly isOutOfMemory?: (() => boolean) | undefined;
-  /** Called before the first event, so that the caller can subscribe to the journal. */
-  prepare?(simulation: Simulation): void;
-  /** Called when a stage of a rehearsal begins. */
-  readonly onStage?: ((timeUs: number) => void) | undefined;
-  /** Called when the workloads have ended, before their clients are closed. */
-  closing?(): void;
-  /** Called from time to time during the run. `timeUs` counts from the start of the scenario. */
-  progress?(timeUs: number, eventsExecuted: number): void;
-  /** Called when the cluster may have changed, with an observation of the cluster at that time, without clients. */
-  changed?(observation: Observation & { readonly timeUs: number }): void;
-  /** Called when the link between two hosts is cut or works again. `timeUs` counts from the start of the scenario. */
-  linkChanged?(timeUs: number, between: NodePair, isCut: boolean, isOfAllClients: boolean): void;
-}
 
 /**
  * Runs a scenario with one seed. Throws `InvariantError` where the simulator contradicts itself, and `ScenarioError`
@@ -90,12 +57,6 @@ export function runExperiment(scenario: Scenario, options: ExperimentOptions): E
   const run = new OpenExperiment(scenario, options);
   run.settle();
   return run.finish();
-}
-
-class LimitReached extends Error {
-  constructor(readonly limit: LimitName) {
-    super(`the limit on ${limit} was reached`);
-  }
 }
 
 /**
@@ -196,7 +157,15 @@ export class OpenExperiment {
   private *open(network: Network): Generator<void, void> {
     const { simulation, scenario, options, backlogs } = this;
     const alarms = new AlarmLog(simulation, () => this.messages);
-    const world = yield* this.form();
+    const world = yield* formCluster(options.createCluster, {
+      simulation,
+      internet: this.clientContext.internet,
+      scenario,
+      timings: this.timings,
+      markRule: this.clientContext.markRule,
+      backlogs,
+      countsMetrics: options.countsMetrics === true,
+    });
     this.world = world;
     this.originUs = simulation.nowUs;
     simulation.journal.startClock();
@@ -487,43 +456,6 @@ export class OpenExperiment {
       const { line } = workloads.find(({ name }) => name === error.workload)!;
       throw new ScenarioError([createProblem(source, line, error.message)]);
     }
-  }
-
-  private *form(): Generator<void, World> {
-    const { simulation, scenario, timings } = this;
-    let isFormed = false;
-    const world = this.options.createCluster({
-      simulation,
-      internet: this.clientContext.internet,
-      scenario,
-      timings,
-      markRule: this.clientContext.markRule,
-      backlogs: this.backlogs,
-      countsMetrics: this.options.countsMetrics === true,
-      formed: () => {
-        isFormed = true;
-        simulation.stop();
-      },
-    });
-    for (let eventsLeft = scenario.limits.events; ; eventsLeft -= SLICE_EVENTS) {
-      if (isFormed) return world;
-      const outcome = simulation.run({
-        untilUs: FORMING_LIMIT_US,
-        maxEvents: Math.min(SLICE_EVENTS, eventsLeft),
-      });
-      if (!isFormed && (outcome !== 'events' || eventsLeft <= SLICE_EVENTS)) throw this.notFormed();
-      yield;
-    }
-  }
-
-  /** The error for a cluster that cannot form. Only the attempt to form the cluster shows this. */
-  private notFormed(): ScenarioError {
-    const { source, nodes, limits } = this.scenario;
-    const message =
-      this.simulation.eventsExecuted >= limits.events
-        ? 'limits.events was reached before the cluster formed'
-        : 'the cluster did not form within 10 min: its links or disks are too slow';
-    return new ScenarioError([createProblem(source, nodes[0]!.line, message)]);
   }
 
   /** Pauses between two slices of the drain, which takes long if the queues are full. */

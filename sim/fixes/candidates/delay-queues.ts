@@ -3,6 +3,7 @@
  * `x-delay` into one queue for each delay. These dead-letter to a plain copy of the exchange. They cannot use the
  * exchange itself: until it has drained and is replaced, it would delay each dead letter again.
  */
+import { AT_LEAST_ONCE_ARGUMENTS } from '../../catalog/versions/queue-options.ts';
 import { DELAY_HEADER, readDelayMs } from '../../rabbitmq/broker/routing/delayed-exchange.ts';
 import { DELAYED_MESSAGE, DELAYED_TYPE } from '../../rabbitmq/broker/routing/exchange.ts';
 import { chooseExchangePolicy } from '../../rabbitmq/broker/policies/policies.ts';
@@ -207,8 +208,7 @@ function addDelayQueues(exchange: Exchange, delaysMs: readonly number[]): readon
         const table = {
           'x-message-ttl': delayMs,
           'x-dead-letter-exchange': exit,
-          'x-dead-letter-strategy': 'at-least-once',
-          'x-overflow': 'reject-publish',
+          ...AT_LEAST_ONCE_ARGUMENTS,
         };
         // The plugin accepts a number or a string, but a headers exchange tells them apart.
         const bindings = [delayMs, String(delayMs)].map((header) =>

@@ -1,6 +1,7 @@
 /** Builds the structural changes, which no single setting describes. Each applies wherever the scenario allows it. */
 import type { RecipeName } from '../../catalog/rules/practice-row.ts';
 import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';
+import { AT_LEAST_ONCE_ARGUMENTS } from '../../catalog/versions/queue-options.ts';
 import { getVersion } from '../../catalog/versions/versions.ts';
 import { losesDependency } from '../../scenario/dependency-outages.ts';
 import { collectDeclarations } from '../../scenario/declared.ts';
@@ -224,8 +225,6 @@ const parkFailures: FixRecipe = (ingredients) => {
   return rejecting.length === 0 ? alone : [[...rejecting, ...queues], ...alone];
 };
 
-const AT_LEAST_ONCE = { 'x-dead-letter-strategy': 'at-least-once', 'x-overflow': 'reject-publish' };
-
 /** Gives delay queues at-least-once dead-lettering. It skips queues with a length limit, which would then nack. */
 export function secureDelayQueues(ingredients: Ingredients): Edits {
   const { scenario } = ingredients;
@@ -237,7 +236,7 @@ export function secureDelayQueues(ingredients: Ingredients): Edits {
       !mustStayClassic(scenario, queue);
     const changes =
       isOpen && has('message-ttl') && has('dead-letter-exchange')
-        ? changeArguments(scenario, queue, AT_LEAST_ONCE)
+        ? changeArguments(scenario, queue, AT_LEAST_ONCE_ARGUMENTS)
         : [];
     return changes.slice(0, 1).map(({ path: target }) =>
       deriveEdit(scenario, {
@@ -256,7 +255,7 @@ const deadLetterAtLeastOnce: FixRecipe = (ingredients) => {
   const edits = pickQuorum(ingredients).flatMap((toQuorum): Edits => {
     const queue = listQueues(ingredients).find(({ name }) => name === toQuorum.entryName);
     if (queue === undefined || !hasDeadLetterExchange(scenario, queue)) return [];
-    const changes = changeArguments(scenario, queue, AT_LEAST_ONCE);
+    const changes = changeArguments(scenario, queue, AT_LEAST_ONCE_ARGUMENTS);
     return [
       {
         ...toQuorum,

@@ -5,7 +5,7 @@
  */
 import { hasReachedLimit } from '../../analysis/result/check-verdict.ts';
 import { missesFault } from '../../analysis/result/skipped-steps.ts';
-import { LIMIT_SHARE } from '../../engine/run/experiment.ts';
+import { LIMIT_SHARE } from '../../engine/run/limits.ts';
 import { RATE_PER_SECOND_MIN } from '../../runs/lower-rates.ts';
 import { hashText } from '../../kernel/digest.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';

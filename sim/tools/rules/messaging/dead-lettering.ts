@@ -1,3 +1,4 @@
+import { AT_LEAST_ONCE_POLICY } from '../../../catalog/versions/queue-options.ts';
 import { toResourceName } from '../../../world/records/resource-name.ts';
 import { powerLoss, createTarget } from '../trials/failures.ts';
 import { createFlow, rotateNodes, setClientKeys, changeQueue } from '../trials/flow.ts';
@@ -15,8 +16,6 @@ import {
 import { buildDeadLetterKeys, createIdleFlow } from './dead-letter-fix.ts';
 import { buildSettingLines } from './fix-lines.ts';
 import { readNumber } from './limits.ts';
-
-const AT_LEAST_ONCE = { 'dead-letter-strategy': 'at-least-once', overflow: 'reject-publish' };
 
 function asksForSafety({ settings }: ClusterQueue): boolean {
   return settings['dead-letter-strategy'] === 'at-least-once';
@@ -43,7 +42,7 @@ export const checkAtMostOnceDeadLettering: RuleCheck = (cluster) => {
       queue.type === 'quorum' &&
       cluster.nodes.length > 1 &&
       (findTarget(queue) ?? queue) !== queue &&
-      !(asksForSafety(queue) && queue.settings['overflow'] === 'reject-publish'),
+      !(asksForSafety(queue) && queue.settings['overflow'] === AT_LEAST_ONCE_POLICY.overflow),
   );
   return groupAlike(unsafe, estimateExposure, (queue) => [asksForSafety(queue), isInUse(queue)]).map(
     (queues) => {
@@ -58,7 +57,7 @@ export const checkAtMostOnceDeadLettering: RuleCheck = (cluster) => {
         hazard: 'HAZ-27',
         ...(asksForSafety(queue) && { ineffective: fallback }),
         ...concernQueues(cluster, queues),
-        fix: { lines: buildSettingLines(cluster, queues, AT_LEAST_ONCE, 'safe-dead-lettering') },
+        fix: { lines: buildSettingLines(cluster, queues, AT_LEAST_ONCE_POLICY, 'safe-dead-lettering') },
         trials: isInUse(queue) ? tryTargetFailure(cluster, queue, findTarget(queue)!) : [],
       };
     },
@@ -89,7 +88,7 @@ function tryTargetFailure(
   const cut = { cluster, flows: [flow, parking], failure, settleS: 240 };
   return [
     createTrial('dead_letters_lost', cut, {
-      flows: [{ ...flow, limits: { ...flow.limits, ...AT_LEAST_ONCE } }, parking],
+      flows: [{ ...flow, limits: { ...flow.limits, ...AT_LEAST_ONCE_POLICY } }, parking],
     }),
   ];
 }
