@@ -20,7 +20,8 @@ import { formatMoment, formatNumber, list } from '../../text/phrases.ts';
 import { type ProblemFormat, stateProblems } from './problem-words.ts';
 import { describeWaitParts, haveAlikeParts, saysMoreThanLanes, type WaitLines } from './wait-lines.ts';
 import type { Vocabulary } from './vocabulary.ts';
-import { describeSecondCause, formatCause, listWhyLines, type WhyLine } from './why-lines.ts';
+import { describeSecondCause, formatCause } from './cause-text.ts';
+import { listWhyLines, type WhyLine } from './why-lines.ts';
 
 export interface WhyBlock {
   readonly problems: readonly RunProblem[];

@@ -2,9 +2,7 @@
 
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { Attribution, Chain, ChainLink, ChainSetting } from '../../analysis/result/chain.ts';
-import type { ProblemCause } from '../../analysis/result/problems.ts';
-import { getHazard } from '../../catalog/rules/registry.ts';
-import { formatCounted, formatMoment, formatNumber, list } from '../../text/phrases.ts';
+import { formatMoment, formatNumber, list } from '../../text/phrases.ts';
 import { listShownLinks } from '../../analysis/causes/chain/shorten.ts';
 import { listShownSettings } from '../../analysis/diagnosis/shown-settings.ts';
 
@@ -69,27 +67,6 @@ function describeExtent({ share }: Chain): readonly string[] {
   const noun = reason === 'unsent' ? ' unsent' : '';
   const place = service === undefined ? noun && ' messages' : ` at "${service}"`;
   return [`This ${recurred ? `${repetition}, and ` : ''}explains ${part}${noun}${place}.`];
-}
-
-/** Words a cause, preceded by the event that decided it if that reads differently. */
-export function formatCause(
-  cause: Pick<ProblemCause, 'text' | 'settings' | 'decided_by' | 'second_cause'>,
-): string {
-  const sentences = [cause.decided_by ?? [], cause]
-    .flat()
-    .map((each) => (each.text === '' ? NO_LINKS : appendSettings(each, each.settings)));
-  return [...new Set(sentences), ...describeSecondCause(cause)].join(' ');
-}
-
-/** One sentence if a rerun has shown a second cause, and otherwise none. */
-export function describeSecondCause({
-  second_cause: second,
-}: Pick<ProblemCause, 'second_cause'>): readonly string[] {
-  if (second === undefined) return [];
-  const { id, title } = getHazard(second.hazard);
-  return [
-    `Manual acknowledgements alone are no cure. With them, a rerun still lost ${formatCounted(second.lost, 'message')}: ${title[0]!.toLowerCase()}${title.slice(1)} (${id}).`,
-  ];
 }
 
 /** Such as `(prefetch: 10, concurrency: 2, line 8)`. Only the scenario's own file gives a setting a line. */

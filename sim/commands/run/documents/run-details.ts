@@ -23,7 +23,7 @@ import { formatCell } from '../../../runner/plan.ts';
 import { DEFAULT_VERSION } from '../../../catalog/versions/versions.ts';
 import { describeCommands } from './command-output.ts';
 import { stateProblems } from '../../../output/words/problem-words.ts';
-import { formatCause } from '../../../output/words/why-lines.ts';
+import { formatCause } from '../../../output/words/cause-text.ts';
 import { findPublisherWords } from '../../../output/words/vocabulary.ts';
 import type { ScenarioRun } from '../../../output/scenario-run.ts';
 
