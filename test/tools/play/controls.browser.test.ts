@@ -260,7 +260,7 @@ describe.skipIf(browser === null)('the controls of the playground', () => {
       expect(text.y + text.height).toBeLessThan(frame.y + frame.height);
       expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);
       const places = await page.evaluate<readonly string[]>(`[1, 60].map((words) => {
-      document.querySelector('.was').textContent = 'word '.repeat(words);
+      for (const line of document.querySelectorAll('.now h1, .was')) line.textContent = 'word '.repeat(words);
       const { x, y } = document.querySelector('[data-part=undo]').getBoundingClientRect();
       return [x, y].join();
     })`);

@@ -14,7 +14,7 @@ const MEASURE = 'Messages lost or dropped (or, if none, the longest wait of a cl
 
 /** The colours of the cells, as in the verdict, with their meanings. */
 const RATINGS = [
-  ['bad', 'confirmed messages lost, or an outage'],
+  ['bad', 'confirmed messages lost, or a queue or the cluster down'],
   ['unsure', 'other impact'],
   ['good', 'none'],
 ] as const;

@@ -60,17 +60,15 @@ export function createParts(root: HTMLElement): PageParts {
       </header>
       <details class="about" data-part="about" hidden></details>
       <div class="now">
-        <header data-part="now"></header>
         <div class="changes">
-          <p class="was" data-part="was"></p>
-          <span>
-            <button type="button" data-part="undo" title="Ctrl+Z" aria-disabled="true">Undo</button>
-            <button type="button" data-part="redo" title="Ctrl+Shift+Z" aria-disabled="true">Redo</button>
-            <button type="button" data-part="restart" title="Discard all changes" aria-disabled="true">
-              Start over
-            </button>
-          </span>
+          <button type="button" data-part="undo" title="Ctrl+Z" aria-disabled="true">Undo</button>
+          <button type="button" data-part="redo" title="Ctrl+Shift+Z" aria-disabled="true">Redo</button>
+          <button type="button" data-part="restart" title="Discard all changes" aria-disabled="true">
+            Start over
+          </button>
         </div>
+        <header data-part="now"></header>
+        <p class="was" data-part="was"></p>
         <p class="notice" data-part="notice" role="status"></p>
         <p class="wrong" data-part="wrong" role="alert" hidden></p>
       </div>

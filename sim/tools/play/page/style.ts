@@ -46,8 +46,8 @@ export const LAYOUT_STYLE = `
 .lab .now[style]{overflow:hidden}
 .lab .about{font-size:.86rem;color:var(--muted);padding:.4rem 0 0}.lab .about p{max-width:100ch;margin:.2rem 0 0}
 .lab .now{position:sticky;top:0;z-index:4;background:var(--page);padding:10px 0 6px;border-bottom:1px solid var(--hairline);margin-bottom:.7rem}
-.lab .now .severity{float:left;margin:2px 10px 0 0}.lab .now h1{display:block;font-size:clamp(18px,1.7vw,24px);line-height:1.2;letter-spacing:-.01em;margin:0;text-wrap:balance}.lab .changes{display:flex;gap:.2rem 1rem;align-items:baseline;justify-content:space-between;margin:.25rem 0 0}.lab .changes>span{display:flex;flex:none;gap:.4rem;white-space:nowrap}
-.lab .now .was{margin:0;font-size:.86rem;color:var(--muted);min-height:1.4em}
+.lab .now .severity{float:left;margin:2px 10px 0 0}.lab .now h1{display:block;font-size:clamp(18px,1.7vw,24px);line-height:1.2;letter-spacing:-.01em;margin:0;text-wrap:balance}.lab .changes{float:right;display:flex;gap:.4rem;white-space:nowrap;margin-left:1rem}
+.lab .now .was{margin:.25rem 0 0;font-size:.86rem;color:var(--muted);min-height:1.4em}
 .lab.outdated :is(.now header,.about,.say,.also,.cluster,.tiles,.story,#rules,.share),.lab [inert]{filter:grayscale(1);opacity:.5}
 .lab .now .was b{color:var(--ink)}
 .lab.running .now .sentence,.lab.running .replay{opacity:.6}
@@ -65,7 +65,7 @@ main.lab{max-width:1680px}.bench{display:grid;grid-template-columns:minmax(0,1fr
 .row-before{opacity:.55}.row-before .lane{font-size:.72rem}.row-before .lane::before{content:"before: "}
 .lab #story h2,.lab #story .mermaid{display:none}
 @media screen and (max-width:999px){.bench{display:flex;flex-direction:column;align-items:stretch}.stage,.beside{display:contents}.lab .cluster{order:-2;max-width:520px;margin-bottom:.8rem}.lab .when{order:-1}.lab .turn{order:-1}}
-@media screen and (max-width:640px){.lab .now{padding:6px 0 4px}.lab .now h1{font-size:1.05rem;line-height:1.3;gap:.2rem .5rem}.lab .now .severity{margin:0 8px 0 0;padding:0 6px;font-size:12px}.lab .changes{flex-direction:column-reverse}.lab .changes button{padding:.1rem .45rem}.lab.outdated .now header{display:none}.lab .wrong,.lab .notice{max-height:6em;font-size:.86rem;line-height:1.3;margin:.2rem 0}}
+@media screen and (max-width:640px){.lab .now{padding:6px 0 4px}.lab .now h1{font-size:1.05rem;line-height:1.3;gap:.2rem .5rem}.lab .now .severity{margin:0 8px 0 0;padding:0 6px;font-size:12px}.lab .changes{float:none;margin:0 0 .25rem}.lab .changes button{padding:.1rem .45rem}.lab.outdated .now header{display:none}.lab .wrong,.lab .notice{max-height:6em;font-size:.86rem;line-height:1.3;margin:.2rem 0}}
 `;
 
 export const STYLE = CONTROLS + LAYOUT_STYLE;
