@@ -3,7 +3,14 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, describe, expect, test } from 'vitest';
 import { launchChromium } from '../../bench/shared/chromium.ts';
-import { answered, copyPicture, follow, Opener, readFragment } from '../../bench/shared/opened.ts';
+import {
+  answered,
+  copyPicture,
+  follow,
+  Opener,
+  readFragment,
+  waitForLife,
+} from '../../bench/shared/opened.ts';
 import { renderReport } from '../../reports/write-report.ts';
 import { countUnprocessed } from '../../sim/analysis/result/services.ts';
 import { runScenarios } from '../../sim/commands/run/run.ts';
@@ -48,6 +55,20 @@ workloads:
 chaos: [{ at: 5500ms, kill: a, for: 2s }]
 `;
 
+/** The isolated leader takes messages for a consumer that it cannot reach, before autoheal discards its side. */
+const AUTO_ACK = `name: auto-ack
+rabbitmq: "3.12"
+nodes: [a, b, c]
+cluster_partition_handling: autoheal
+queues: [{ name: meters, declare_on: a }, { name: other, declare_on: c }]
+policies: [{ name: ha, pattern: meters, definition: { ha-mode: exactly, ha-params: 2, ha-sync-mode: automatic } }]
+workloads:
+  - { name: gateway, publish: { via: [a, b, c], routing_key: meters, rate: 1/s, stop: 150s, confirms: true } }
+  - { name: telemetry, consume: { via: [b, c, a], queue: meters, ack: auto } }
+  - { name: idle, count: 3, consume: { via: c, queue: other } }
+chaos: [{ at: 20s, partition: [a], for: 90s }]
+`;
+
 async function openRun(text: string, fragment = '') {
   const run = simulate(parse(text)[0]!, { forReport: true });
   const opened = await opener!.open(await renderReport(run.report!('')), { fragment });
@@ -84,6 +105,22 @@ describe.skipIf(browser === null)('the figures of a page', () => {
     expect(await page.locator('#messages h2').innerText()).toContain('of the whole run');
     expect(complaints).toEqual([]);
   });
+
+  test.each([
+    { id: 'gateway-25', step: /delivers it to a consumer, but it never arrives/, hazard: 'HAZ-20', atS: 25 },
+    { id: 'gateway-100', step: /a loses it: the node discarded its copy/, hazard: 'HAZ-8', atS: 111 },
+  ])(
+    'the cause and the time of the loss of $id are those of its trace',
+    async ({ id, step, hazard, atS }) => {
+      const { page, rows } = await openRun(AUTO_ACK, `msg=${id}`);
+      await waitForLife(page, id);
+      expect(await page.locator('.steps').innerText()).toMatch(step);
+      expect(await page.locator('#life').innerText()).toMatch(
+        new RegExp(`lost for telemetry: .* ${hazard} `),
+      );
+      expect(rows.find(({ message }) => message === id)!.at_s).toBeCloseTo(atS, 0);
+    },
+  );
 
   test('stuck messages have one count at any zoom', async () => {
     const { page, rows } = await openRun(`${SPLIT}cluster_partition_handling: ignore`, 'from=15&to=18');
