@@ -265,6 +265,6 @@ export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstru
 export const remainingCauses: Readonly<Record<string, string>> = {
   found_lostQuorum: 'A queue needs a majority of its replicas: two of three, or three of five.',
   found_cutOff:
-    'An isolated node delivers nothing, so also consume on the side of a majority, if there is one.',
+    'Consumers on an isolated node receive nothing. If the other nodes have a majority, run a consumer there too.',
   found_onOtherSide: 'The queue is on the other side, so also consume on another node.',
 };

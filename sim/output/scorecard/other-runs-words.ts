@@ -28,6 +28,8 @@ const BACKS_OFF: RunAction = ['make', 'clients back off for longer'];
 
 type WordedColumn = keyof typeof WORDS;
 
+/** The costs whose words alone do not say how bad they are. */
+const SIZED_COLUMNS: readonly WordedColumn[] = ['outage', 'ends'];
 const COLUMNS = Object.keys(WORDS) as readonly WordedColumn[];
 
 /**
@@ -72,7 +74,9 @@ function describeCost({ runs, rows }: OtherRuns, column: WordedColumn): readonly
     column === 'outage' && run.backs_off ? BACKS_OFF : WORDS[column][1];
   return [...groupBy(runs.filter(isWorse), nameCost)].map(([[verb, rest], alike]) => {
     const worse = alike.map(({ after }) => after.scorecard);
-    const size = column === 'outage' ? ` (${formatScorecardCell(worse, column, formatInSeconds).text})` : '';
+    const size = SIZED_COLUMNS.includes(column)
+      ? ` (${formatScorecardCell(worse, column, formatInSeconds).text})`
+      : '';
     return `${formatCounted(worse.length, 'run')} ${verb}${worse.length === 1 ? 's' : ''} ${rest}${size}`;
   });
 }

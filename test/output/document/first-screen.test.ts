@@ -212,6 +212,12 @@ test('the other runs get a sentence on the worst damage, and one on what the fix
 
 test.each([
   [{ parked: 2 }, { parked: 2 }, false, '2 parked messages, with or without the fix.'],
+  [
+    { lost: 2 },
+    { ends: ['partitioned' as const] },
+    false,
+    '2 lost messages, and now none does. With the fix, 2 runs end worse than before (partitioned in 2).',
+  ],
   [wait(124), wait(124), false, 'the longest outage is 124 s, with or without the fix.'],
   [
     { lost: 2 },
