@@ -205,12 +205,9 @@ function experiments(): readonly PlayExperiment[] {
 describe.skipIf(browser === null)(`the page of watership play${skipped}`, () => {
   let page: Page;
   let complaints: readonly string[] = [];
-  let firstOutcome: string;
 
   beforeAll(async () => {
     ({ page, complaints } = await opener!.open(renderPage(SMALL)));
-    await page.locator('.next').waitFor({ state: 'attached' });
-    firstOutcome = await readOutcome();
   });
 
   beforeEach(async () => {
@@ -220,7 +217,7 @@ describe.skipIf(browser === null)(`the page of watership play${skipped}`, () => 
     await button('Start over').click({ force: true });
     await vi.waitUntil(async () => (await readEditorText(page)) === SMALL, PATIENT);
     // On a slow machine the run begins only after a pause, so the previous test's outcome may still be shown.
-    await vi.waitUntil(async () => (await readOutcome()) === firstOutcome, PATIENT);
+    await page.locator('.counts[aria-busy=false]').waitFor({ state: 'attached', ...PATIENT });
     await page.locator('.lab:not(.running) .hold').first().waitFor(PATIENT);
   });
 
@@ -229,11 +226,6 @@ describe.skipIf(browser === null)(`the page of watership play${skipped}`, () => 
   const seed = () => page.getByRole('spinbutton', { name: 'Seed' });
   const steps = () => page.locator('.cm-line', { hasText: ' at: ' });
   const sentence = async () => plain(await page.locator('.now .sentence').innerText());
-
-  async function readOutcome(): Promise<string> {
-    const command = await page.locator('.share code').textContent();
-    return [await seed().inputValue(), await sentence(), command].join('\n');
-  }
 
   async function chooseSeed(chosen: number): Promise<void> {
     await seed().fill(String(chosen));
