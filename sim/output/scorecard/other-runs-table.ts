@@ -60,7 +60,7 @@ export function tabulateOtherRuns(runs: readonly OtherRun[], showsParked: boolea
 }
 
 function countRuns(cards: readonly Scorecard[], columns: readonly ScorecardColumn[]): OtherRunsRow['before'] {
-  const { length } = cards.filter((card) => columns.some((column) => hasProblem(card, column)));
+  const { length } = cards.filter((card) => columns.some((column) => readMeasure(card, column) > 0));
   return { value: length, text: formatNumber(length) };
 }
 

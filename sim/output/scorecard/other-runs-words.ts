@@ -67,7 +67,7 @@ function describeCost({ runs, rows }: OtherRuns, column: WordedColumn): readonly
   if (column === 'parked' && row === undefined) return [];
   const spreads = column !== 'outage' && row !== undefined && row.after.value! > row.before.value!;
   const isWorse = ({ before: { scorecard: before }, after: { scorecard: after } }: OtherRun): boolean =>
-    (spreads && hasProblem(after, column) && !hasProblem(before, column)) ||
+    (spreads && hasProblem(after, column) && readMeasure(before, column) === 0) ||
     (isSubstantial(column, readMeasure(after, column)) &&
       compareScorecards([before], [after]).worse.includes(column));
   const nameCost = (run: OtherRun): RunAction =>

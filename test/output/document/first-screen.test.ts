@@ -218,6 +218,12 @@ test.each([
     false,
     '2 lost messages, and now none does. With the fix, 2 runs end worse than before (partitioned in 2).',
   ],
+  [
+    { not_recovered: 1, ...endless },
+    { not_recovered: 1 },
+    false,
+    '2 left a client stalled, with or without the fix.',
+  ],
   [wait(124), wait(124), false, 'the longest outage is 124 s, with or without the fix.'],
   [
     { lost: 2 },
