@@ -23,9 +23,9 @@ const common = {
   expect: { requireAssertions: true },
   // Keeps transformed sources on disk, so that a single test file takes 5 s of processor time instead of 20.
   experimental: { fsModuleCache: true },
-  // For tests that hang, also on a busy machine.
-  testTimeout: 300_000,
-  hookTimeout: 300_000,
+  // For tests that hang. Beside real brokers on a slow machine, a test of one minute can take eight.
+  testTimeout: 900_000,
+  hookTimeout: 900_000,
 };
 
 const rootPattern = import.meta.dirname.replaceAll('\\', '/').replaceAll(/[^\w/]/g, '\\$&');

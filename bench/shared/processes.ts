@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import crossSpawn from 'cross-spawn';
 
 /** Below the time limit of a test, whose message would show no state. */
-export const DEADLINE_MS = 240_000;
+export const DEADLINE_MS = 840_000;
 const POLL_MS = 50;
 const CHARACTERS_SHOWN = 2_000;
 

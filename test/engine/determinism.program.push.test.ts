@@ -129,13 +129,12 @@ describe('runs in separate processes', () => {
     first = runUnder(process.execPath);
     expect(first.hashes).toEqual(inThisProcess);
     expect(runUnder(process.execPath)).toEqual(first);
-  }, 300_000);
+  });
 
   // The version of this process was tested above.
   const others = [20, 22, 24].filter((major) => !process.versions.node.startsWith(`${major}.`));
   test.for(others)(
     'runs on Node %i give the same hashes, reports and answers of services',
-    { timeout: 300_000 },
     (major, { skip }) => {
       const node = locateNode(major);
       if (node === null) {

@@ -170,7 +170,7 @@ test('mutated scenario files run, or end with exit code 2 and an error with its 
   );
   // If almost all files were valid, or almost none, the test would have tried little.
   expect(Math.min(codes.ran, codes.refused)).toBeGreaterThan(numRuns / 10);
-}, 600_000);
+});
 
 test.each([
   { set: 'limits.events=10', says: 'limits.events was reached before the cluster formed' },

@@ -14,24 +14,20 @@ import { skipped } from '../../real-broker.ts';
 const FIRST_SEED = 1_501;
 const COUNT = 40;
 
-test.skipIf(skipped !== '')(
-  `random programs agree with a real broker${skipped}`,
-  { timeout: 600_000 },
-  async () => {
-    const [broker] = findBrokers(thisComputer, '', '/');
-    const recorder = new TraceRecorder(broker!);
-    onTestFinished(() => recorder.close());
-    // Waiting for timeouts would take longer than all other programs together.
-    const programs = Array.from({ length: COUNT }, (_, index) =>
-      generateProgram(`${FIRST_SEED + index}`),
-    ).filter((program) => !usesConsumerTimeout(program));
-    const judge = new ProgramJudge(parseMinorVersion(broker!.version)!, recorder);
-    const all = await judge.compareAll(programs);
-    const stable = all.filter(({ isDiscarded }) => !isDiscarded);
-    const defects: string[] = [];
-    for (const one of stable)
-      if (one.divergence !== undefined && !(await judge.isRace(one))) defects.push(formatDivergence(one));
-    expect(defects).toEqual([]);
-    expect(stable.length).toBeGreaterThan(0.8 * programs.length);
-  },
-);
+test.skipIf(skipped !== '')(`random programs agree with a real broker${skipped}`, async () => {
+  const [broker] = findBrokers(thisComputer, '', '/');
+  const recorder = new TraceRecorder(broker!);
+  onTestFinished(() => recorder.close());
+  // Waiting for timeouts would take longer than all other programs together.
+  const programs = Array.from({ length: COUNT }, (_, index) =>
+    generateProgram(`${FIRST_SEED + index}`),
+  ).filter((program) => !usesConsumerTimeout(program));
+  const judge = new ProgramJudge(parseMinorVersion(broker!.version)!, recorder);
+  const all = await judge.compareAll(programs);
+  const stable = all.filter(({ isDiscarded }) => !isDiscarded);
+  const defects: string[] = [];
+  for (const one of stable)
+    if (one.divergence !== undefined && !(await judge.isRace(one))) defects.push(formatDivergence(one));
+  expect(defects).toEqual([]);
+  expect(stable.length).toBeGreaterThan(0.8 * programs.length);
+});

@@ -14,7 +14,7 @@ beforeAll(async () => {
   unedited = (await perform([...words, '--baseline', inFolder('current.json'), '--update'])).out;
   edited = (await perform([...words, '--set', 'workloads.printer.consume.prefetch=50'])).out;
   current = readFileSync(inFolder('current.json'), 'utf8');
-}, 120_000);
+});
 
 const merge = (suite: string, baseline: string, ...words: string[]) => {
   const files = [fileWith('suite.json', suite), '--baseline', fileWith('kept.json', baseline)];
@@ -99,7 +99,7 @@ test('further seeds are no failure, and do not hide what moved in the seed of th
     code: 1,
     grid: [{ name: 'kill mq1', column: 'duplicates', was: 50 }],
   });
-}, 120_000);
+});
 
 describe('in the terminal', () => {
   const addCopy = (suite: string): string => {

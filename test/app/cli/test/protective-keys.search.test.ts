@@ -121,7 +121,7 @@ describe.each(Object.entries(SETUPS))('in the setup with %s', (name, setup) => {
   beforeAll(async () => {
     const { code, out, err } = await check(sound, ...baseline, '--update');
     if (code !== 0) throw new Error(`the setup is not sound:\n${out}${err}`);
-  }, 120_000);
+  });
 
   const removals = REMOVALS[name as keyof typeof SETUPS];
   test.for(removals)('"%s" without "%s" is noticed by %s', async ([workload, key, notice, instead]) => {

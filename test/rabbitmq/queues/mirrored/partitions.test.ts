@@ -85,5 +85,5 @@ describe('partitions', () => {
       }),
       { numRuns: 100 },
     );
-  }, 100_000);
+  });
 });

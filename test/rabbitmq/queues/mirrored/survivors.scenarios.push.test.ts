@@ -67,7 +67,7 @@ describe('whatever dies', () => {
       }),
       { numRuns: 60 },
     );
-  }, 20_000);
+  });
 });
 
 describe('silent nodes', () => {

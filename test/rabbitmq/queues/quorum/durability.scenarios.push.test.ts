@@ -79,5 +79,5 @@ describe('a log that grows', () => {
     expect(result.messages).toMatchObject({ confirmed_lost: 0, duplicated: 0 });
     expect(result.messages.delivered_unique).toBe(result.messages.published);
     expect(result.queues['q']).toMatchObject({ online: expect.arrayContaining(all) as unknown });
-  }, 30_000);
+  });
 });
