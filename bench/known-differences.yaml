@@ -3,29 +3,18 @@ answers:
   - reason: The fix removes damage in this or other runs, but one run waits longer, gets stuck or loses a race. The
       answer shows that under its steps or in its table.
     cases:
-      textbook-57203-20:
-        - '[advice: does not win] Let "checkout" keep each message in an outbox until it is confirmed. Optionally,
-          make "payments" a quorum queue (with 5 replicas).'
       textbook-57203-31:
-        - '[advice: does not win] Restart "checkout". Restart "ledger". For next time: Give "checkout" the address of
-          every node, let "checkout" reconnect to the next node after 10 s without a confirm, and let "ledger" resume
-          from the last stream offset. Let "checkout" keep each message in an outbox until it is confirmed. Let
-          "ledger" deduplicate by message ID in a shared store.'
+        - '[advice: does not win] Give "checkout" the address of every node, let "checkout" reconnect to the next node
+          after 10 s without a confirm, and let "ledger" resume from the last stream offset. Let "checkout" keep each
+          message in an outbox until it is confirmed.'
       textbook-57203-34:
-        - '[advice: does not win] Give "checkout" the address of every node, and let "checkout" republish unconfirmed
-          messages and reconnect to the next node after 10 s without a confirm. Let "ledger" deduplicate by message ID
-          in a shared store. Optionally, make "payments" a quorum queue (with 5 replicas).'
+        - '[advice: does not win] Switch to pause_minority, and make "payments" a quorum queue (with 5 replicas). Give
+          "checkout" the address of every node, and let "checkout" republish unconfirmed messages and reconnect to the
+          next node after 10 s without a confirm.'
   - reason: The only step is optional, and improves no figure of the compared runs.
     cases:
       pairs-57203-28-broken:
         - '[advice: does not win] Optionally, put every node behind "lb".'
-  - reason: A node hangs during its boot, so the run never settles. The answer quotes it, because that state is final.
-    cases:
-      textbook-57203-36:
-        - "[claim: unsettled run] A partition of 66 s, seed 16: ends node down."
-        - "[claim: unsettled run] 11 of 11 other runs of the fix had no messages stuck."
-        - "[claim: unsettled run] A partition of 66 s still leaves a node down. mq2 hangs during boot in global:sync.
-          Its global name server has been out of step with mq3 since their connection dropped and came back."
   - reason: A dead letter that no queue accepts counts as an endless outage, which the lanes do not draw.
     cases:
       pairs-57203-24-broken:
@@ -150,6 +139,51 @@ pairs:
         - freeze:core-2 fails
       pairs-52709-47:
         - freeze:core-2 fails
+  - reason: After an accepted split-brain, the calls of an RPC client get no reply any more.
+    cases:
+      pairs-52709-8:
+        - freeze:core-1 fails
+      pairs-52709-11:
+        - freeze:core-1 fails
+      pairs-52709-19:
+        - freeze:core-0 fails
+        - freeze:core-2 fails
+      pairs-52709-21:
+        - freeze:core-1 fails
+        - freeze:core-2 fails
+      pairs-52709-23:
+        - freeze:core-1 fails
+      pairs-52709-25:
+        - freeze:core-1 fails
+      pairs-52709-38:
+        - freeze:core-1 fails
+        - freeze:core-2 fails
+      pairs-52709-47:
+        - freeze:core-1 fails
+      pairs-52709-51:
+        - freeze:core-0 fails
+        - freeze:core-1 fails
+        - freeze:core-2 fails
+      pairs-52709-54:
+        - freeze:core-0 fails
+        - freeze:core-1 fails
+        - freeze:core-2 fails
+      pairs-52709-59:
+        - freeze:core-0 fails
+        - freeze:core-1 fails
+        - freeze:core-2 fails
+      pairs-52709-69:
+        - freeze:core-0 fails
+  - reason: The same, and a duplicate federation link, which is accepted too, loses an order.
+    cases:
+      pairs-52709-11:
+        - freeze:core-0 fails with unfinished orders
+      pairs-52709-38:
+        - freeze:core-0 fails with unfinished orders
+  - reason: After an accepted split-brain, the orders of a federated queue stay stuck, and new ones do not arrive.
+    cases:
+      pairs-52709-7:
+        - isolate:core-2 fails with unfinished orders
   - reason: A proxy keeps a dead session of a Celery service, whose publishing connection has no heartbeat.
     cases:
       pairs-52709-58:
