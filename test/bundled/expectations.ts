@@ -45,6 +45,7 @@ function countExpectations({ expect: expected }: Scenario): number {
   const all = [
     ...expected.availability,
     ...messages,
+    ...[...expected.queues, ...expected.workloads].flatMap(({ figures }) => figures),
     ...outcomes,
     ...scorecard,
     ...at,
