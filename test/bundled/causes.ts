@@ -3,6 +3,7 @@
 // - Without the step that a cause names, the harm is gone or has another cause.
 // - Harm that never happens without steps names a step.
 import { expect, test } from 'vitest';
+import type { RecordedCause } from '../../sim/analysis/causes/chain/cause-list.ts';
 import type { CauseSummary } from '../../sim/analysis/result/result.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { share } from '../share.ts';
@@ -71,8 +72,10 @@ export function testCauses(file: BundledFile): void {
 
   test('harm that needs a step names this step', () => {
     const found = new Set<string>();
-    for (const { scenario, causes } of findAffectedCells(file)) {
-      const unnamed = causes.filter((cause) => cause.fault === undefined && !isOfCompetition(cause));
+    for (const { scenario, run } of file.recordFirstRuns()) {
+      const unnamed = run.result.causes.filter(
+        (cause) => cause.fault === undefined && !isOfCompetition(cause) && !joinsSteps(cause, run.causes),
+      );
       if (unnamed.length === 0 || scenario.chaos.length === 0) continue;
       const without = new Set(findCauses(replaceSteps(scenario, [])).map(nameProblem));
       for (const impact of unnamed.map(nameProblem)) if (!without.has(impact)) found.add(impact);
@@ -96,6 +99,14 @@ function countImpactWithout(scenario: Scenario, line: number): ReadonlyMap<strin
   // A step that is repeated does the same harm again, so its repetitions go, too.
   const chaos = scenario.chaos.filter(({ action }) => JSON.stringify(action) !== named);
   return new Map(findCauses(replaceSteps(scenario, chaos)).map((cause) => [nameKind(cause), cause.messages]));
+}
+
+/** True if the entry joins causes that each name a step, but not the same one. */
+function joinsSteps({ outcome, hazard, rule }: CauseSummary, causes: readonly RecordedCause[]): boolean {
+  const lines = causes
+    .filter((each) => each.outcome === outcome && each.hazard === hazard && each.rule === rule)
+    .map(({ fault }) => fault?.line);
+  return new Set(lines).size > 1 && !lines.includes(undefined);
 }
 
 /**

@@ -52,7 +52,7 @@ export class LeaderSync {
   private readonly queue: LeaderQueue;
   private readonly from: CallFrom<SyncMirrors>;
   private readonly syncer: SyncerPid;
-  private readonly round: SyncRound = { obstacle: NO_RECORD };
+  private readonly round: SyncRound;
   private readonly items: IterableIterator<HeldMessage>;
   private readonly total: number;
   private readonly batchSize: number;
@@ -75,6 +75,7 @@ export class LeaderSync {
     this.leader = leader;
     this.queue = queue;
     this.from = from;
+    this.round = { request: process.vm.why.acts(from.pid.process), obstacle: NO_RECORD };
     this.total = queue.depth;
     this.items = queue.all();
     const record = leader.record();

@@ -3,7 +3,7 @@
  * does nothing else until the round is over (MIR-28). If the syncer dies, the mirror has only the head of the queue. It
  * then deletes its messages again, and does not know how many messages it lacks (MIR-29).
  */
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { assumePid, type DownMessage, type MonitorRef } from '../../../world/erlang/message.ts';
 import { rulesByName, type Rule } from '../../../catalog/rules/registry.ts';
 import type { ChannelPid } from '../../broker/queue-type.ts';
@@ -53,7 +53,7 @@ export class MirrorSync {
   ) {
     this.monitor = mirror.process.monitor(start.syncer);
     mirror.context.vm.markRule(MIR_28);
-    this.empty('purged_for_sync', MIR_28);
+    this.empty('purged_for_sync', MIR_28, start.round.request);
     mirror.process.receiveOnly((message) => this.accepts(message));
   }
 
@@ -77,7 +77,7 @@ export class MirrorSync {
     if (down.ref !== this.monitor) return false;
     const { mirror } = this;
     mirror.context.vm.markRule(MIR_29);
-    this.empty('sync_interrupted', MIR_29);
+    this.empty('sync_interrupted', MIR_29, NO_RECORD);
     mirror.depthDelta = undefined;
     mirror.syncEnded();
     mirror.settle();
@@ -110,10 +110,10 @@ export class MirrorSync {
     else content.publish(message, properties, true, channel);
   }
 
-  private empty(why: 'purged_for_sync' | 'sync_interrupted', decidedBy: Rule): void {
+  private empty(why: 'purged_for_sync' | 'sync_interrupted', decidedBy: Rule, because: RecordNumber): void {
     const { mirror } = this;
     mirror.emptiedFor = this.start.round;
-    mirror.recordLoss(why, decidedBy, NO_RECORD);
+    mirror.recordLoss(why, decidedBy, because);
     mirror.content.ack(Array.from(mirror.acks, ([, ackTag]) => ackTag));
     mirror.acks.clear();
     mirror.content.purge();

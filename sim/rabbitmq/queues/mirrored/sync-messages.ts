@@ -8,6 +8,8 @@ import type { QueuePid } from '../classic/leader-messages.ts';
 
 /** The identity of a round. */
 export interface SyncRound {
+  /** The record of what has asked for the round. Only the journal uses it. */
+  readonly request: RecordNumber;
   /** The record of what keeps the round from completing; `NO_RECORD` if there is none. Only the journal uses it. */
   obstacle: RecordNumber;
 }
