@@ -214,7 +214,7 @@
 - rule: MIR-28
   breaks: 'is filled without being emptied first'
   file: sim/rabbitmq/queues/mirrored/mirror-sync.ts
-  original: 'this.empty(''purged_for_sync'', MIR_28);'
+  original: 'this.empty(''purged_for_sync'', MIR_28, start.round.request);'
   replacement: ''
   noticed_by: { file: test/rabbitmq/queues/mirrored/synchronisation.test.ts, test: 'MIR-28: the old messages of a mirror' }
 
@@ -222,7 +222,7 @@
   breaks: 'keeps what an interrupted synchronisation had brought'
   claim: 3-synchronisation/interrupted-synchronisation-loses-all
   file: sim/rabbitmq/queues/mirrored/mirror-sync.ts
-  original: 'this.empty(''sync_interrupted'', MIR_29);'
+  original: 'this.empty(''sync_interrupted'', MIR_29, NO_RECORD);'
   replacement: ''
   noticed_by: { file: test/rabbitmq/queues/mirrored/synchronisation.test.ts, test: 'MIR-29: cancel_sync_queue leaves an empty mirror' }
 

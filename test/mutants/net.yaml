@@ -111,7 +111,7 @@
 - rule: NET-14
   breaks: 'never suspends who fills a connection'
   file: sim/world/erlang/erlang-process.ts
-  original: 'if (this.vm.send(to, message, bytes)) this.vm.netKernel.suspend(to.node, this);'
+  original: 'if (this.vm.send(to, message, bytes)) this.awaitPort(to.node);'
   replacement: 'this.vm.send(to, message, bytes);'
   noticed_by: { file: test/world/erlang/busy-port.test.ts, test: 'a process that fills a busy connection to its limit' }
 

@@ -84,8 +84,8 @@
 - rule: QQ-6
   breaks: 'elects on a suspicion that was taken back'
   file: sim/world/raft/member.ts
-  original: "if (event === 'down') this.timer.setElection('long'); else this.cancelElectionTimer();"
-  replacement: "if (event === 'down') this.timer.setElection('short');"
+  original: "if (event === 'up') return this.cancelElectionTimer(); this.waits.suspect(node); this.timer.setElection('long');"
+  replacement: "if (event === 'up') return; this.waits.suspect(node); this.timer.setElection('short');"
   noticed_by: { file: test/rabbitmq/queues/quorum/elections.scenarios.push.test.ts, test: 'keeps its leader through a cut' }
 
 - rule: QQ-7
@@ -119,8 +119,8 @@
 - rule: QQ-12
   breaks: 'sends nothing again to the next leader'
   file: sim/rabbitmq/queues/quorum/fifo-client.ts
-  original: "case 'leader_change': this.leader = from; return this.resendAll();"
-  replacement: "case 'leader_change': this.leader = from; return;"
+  original: "case 'leader_change': this.turnTo(from); return this.resendAll();"
+  replacement: "case 'leader_change': this.turnTo(from); return;"
   noticed_by: { file: test/rabbitmq/queues/quorum/elections.scenarios.push.test.ts, test: 'replaces a killed leader within a second' }
 
 - rule: QQ-13

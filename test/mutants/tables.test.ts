@@ -1,8 +1,8 @@
-// The tables of mutants are complete. `npm run bench -- mutants` checks that each mutant finds its line and its test.
-import { existsSync } from 'node:fs';
+// The tables of mutants are complete and current. `npm run bench -- mutants` checks that each mutant's test notices it.
+import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { listClaimFiles } from '../../bench/ha-semantics/claims.ts';
-import { readMutants } from '../../bench/mutants/table.ts';
+import { mutated, readMutants } from '../../bench/mutants/table.ts';
 import { rules } from '../../sim/catalog/rules/registry.ts';
 import { notModelled } from '../../sim/catalog/rules/rule-status.ts';
 
@@ -24,6 +24,11 @@ test('each mutant has its own name, and an existing test file or a reason why no
     expect([name, (noticedBy === null) !== (survives === null)]).toEqual([name, true]);
     if (noticedBy !== null) expect([name, existsSync(noticedBy.file)]).toEqual([name, true]);
   }
+});
+
+test('the original of each mutant occurs exactly once in its file', () => {
+  for (const mutant of mutants)
+    expect.soft(() => mutated(mutant, readFileSync(mutant.file, 'utf8'))).not.toThrow();
 });
 
 test('each claim of the suite on high availability has a mutant', () => {
