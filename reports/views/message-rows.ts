@@ -40,6 +40,7 @@ const BAR_HEIGHT_MIN = 3;
 const COLUMN_PX = 6;
 const SPOT_WIDTH_MIN = 32;
 const BEFORE_LANE_HEIGHT = 18;
+const BEFORE_BAR_HEIGHT_MAX = 14;
 const DESCRIBED_MAX = 12;
 const GONE: readonly TimelineKind[] = ['lost', 'dropped', 'gone'];
 
@@ -300,7 +301,7 @@ export function buildBeforeRow(scene: ChartScene): ChartRow | null {
     chart: renderTimeRow(
       scene,
       heightPx,
-      lanes.map(({ cells }, nth) => drawColumns(scene, cells, (nth + 1) * BEFORE_LANE_HEIGHT, 14)),
+      lanes.map(({ cells }, nth) => drawBeforeLane(scene, cells, (nth + 1) * BEFORE_LANE_HEIGHT)),
     ),
     heightPx,
     gutter: renderLaneNames(
@@ -312,4 +313,15 @@ export function buildBeforeRow(scene: ChartScene): ChartRow | null {
     ),
     description: `Previous run: ${lanes.map(({ kind, cells }) => countText(kind, sumCells(cells))).join(', ')}.`,
   };
+}
+
+/** Stuck messages get one strip, as in their own row, because the scale of the columns leaves them out. */
+function drawBeforeLane(scene: ChartScene, cells: readonly TimelineCell[], baseY: number): string {
+  const { kind, atUs } = cells[0]!;
+  if (kind !== 'stuck') return drawColumns(scene, cells, baseY, BEFORE_BAR_HEIGHT_MAX);
+  const x = toPixel(scene, atUs);
+  return drawRects(
+    [{ x, x2: Math.max(scene.plotPx, x + COLUMN_PX), y: baseY - BEFORE_BAR_HEIGHT_MAX, y2: baseY }],
+    { fill: colour(chooseTimelineTone(kind)), 'fill-opacity': 0.3 },
+  );
 }

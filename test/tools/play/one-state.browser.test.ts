@@ -143,6 +143,8 @@ describe.skipIf(browser === null)('the state of the playground', () => {
     await menu.locator('option', { hasText: /^for 1s, autoheal$/ }).waitFor({ state: 'attached' });
     await menu.selectOption('for 1s, autoheal');
     await waitForLost(0);
+    // The map of the previous run stays until the background runs begin.
+    await page.locator('[data-cell][aria-pressed=true][aria-label^="at 3s for 1s"]').waitFor();
     const words = page.locator('.impact-words', { hasText: /\w/ });
     expect(await words.innerText()).toMatch(/\d of 8 tested durations lose/);
     const cutOff = `[...document.querySelectorAll('.choices button')].filter((each) => each.scrollHeight > each.clientHeight)`;
