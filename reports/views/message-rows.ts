@@ -287,11 +287,12 @@ function drawCounts(scene: ChartScene, bursts: readonly MessageBurst[]): string 
   });
 }
 
-/** The timelines of the run to compare with, in one row; null if they are empty. */
+/** The timelines of the run to compare with, in one row; null if they are empty. Its totals ignore a zoom too. */
 export function buildBeforeRow(scene: ChartScene): ChartRow | null {
   const { timelinesBefore: timelines } = scene;
   if (timelines === null) return null;
-  const lanes = KINDS.map((kind) => ({ kind, cells: selectCells(scene, timelines, kind) })).filter(
+  const previous = { ...scene, timelines };
+  const lanes = KINDS.map((kind) => ({ kind, cells: listCells(previous, kind) })).filter(
     ({ cells }) => cells.length > 0,
   );
   if (lanes.length === 0) return null;
@@ -318,8 +319,12 @@ export function buildBeforeRow(scene: ChartScene): ChartRow | null {
 /** Stuck messages get one strip, as in their own row, because the scale of the columns leaves them out. */
 function drawBeforeLane(scene: ChartScene, cells: readonly TimelineCell[], baseY: number): string {
   const { kind, atUs } = cells[0]!;
-  if (kind !== 'stuck') return drawColumns(scene, cells, baseY, BEFORE_BAR_HEIGHT_MAX);
-  const x = toPixel(scene, atUs);
+  if (kind !== 'stuck') {
+    const inRange = selectCells(scene, { cells }, kind);
+    return inRange.length === 0 ? '' : drawColumns(scene, inRange, baseY, BEFORE_BAR_HEIGHT_MAX);
+  }
+  if (atUs > scene.endUs) return '';
+  const x = Math.max(0, toPixel(scene, atUs));
   return drawRects(
     [{ x, x2: Math.max(scene.plotPx, x + COLUMN_PX), y: baseY - BEFORE_BAR_HEIGHT_MAX, y2: baseY }],
     { fill: colour(chooseTimelineTone(kind)), 'fill-opacity': 0.3 },
